@@ -20,6 +20,7 @@ public static class ModelOmissions
             + "ask once for a status, which flatters; the load driver's own protocol uses no NIC bandwidth.",
         "Costs: the reference table was measured on a small virtual machine and contains guesses, which its file marks; nothing was "
             + "measured on the target.",
+        "Contracts: threads share them without any overhead, which overestimates the gain of many threads for short contracts.",
         "Snapshots: a snapshot has the size of all accounts, even of those that do not exist yet.",
         "Members: a validator that joins later has its container from the start, and origins try to send it bodies before it joins; "
             + "clients, business nodes and slim nodes do not change.",

@@ -102,19 +102,28 @@ internal sealed class ResourceCauses(Evidence run)
     public Diagnosis Apply(string finding, Container container)
     {
         var store = StoreModel.Of(Scenario, container);
-        if (store.ReadSecondsPerTransaction > store.ApplyCpuSecondsPerTransaction / store.Parallelism && Scenario.Storage.IsOnDisk)
+        if (store.ReadSecondsPerTransaction > store.ExecuteSecondsPerTransaction && Scenario.Storage.IsOnDisk)
         {
             return new StorageCauses(run).BalancesInMemory(
                 $"{finding} The node waits for balances from its state store, whose cache serves {NumberFormat.Percent(store.HitRatio)} "
                 + "of the reads.");
         }
+        ExecutionModel work = store.Execution;
+        if (work.ParallelNs == 0 || work.IsHotOn(store.Parallelism))
+        {
+            string why = work.ParallelNs == 0 ? "The transactions are too short to gain from threads."
+                : $"{NumberFormat.Percent(work.HotNs / work.ParallelNs)} of the work changes one account, and cannot run in parallel.";
+            return Evidence.Found(CauseKinds.Apply, $"{finding} {why}",
+                work.ParallelNs == 0 ? "Use faster cores." : "Spread that work over more accounts, or use faster cores.",
+                FormattableString.Invariant($"machine.coreSpeed={Scenario.Machine.CoreSpeed * run.Factor}"));
+        }
         int lanes = Math.Min(ParallelismMax, Scenario.ApplyParallelism * run.Factor);
         Container[] few = [.. run.Deployment.Containers.Where(c => c.Role != NodeRole.Slim && c.Cores < lanes * c.Nodes.Count)];
         return Evidence.Found(CauseKinds.Apply,
-            $"{finding} A node applies {NumberFormat.Plural(Scenario.ApplyParallelism, "transaction")} at a time, and each takes "
+            $"{finding} A node applies {NumberFormat.Plural(store.Parallelism, "transaction")} at a time, and each takes "
                 + $"{NumberFormat.Short(store.ApplyNs / 1e3)} µs.",
             $"Apply {lanes} transactions at a time{(few.Length > 0 ? ", on more cores" : "")}. "
-                + "This assumes that they use different accounts.",
+                + "Those that share an account still wait for each other.",
             [$"node.applyParallelism={lanes}", .. run.Changes.Cores(few, run.Factor)]);
     }
 

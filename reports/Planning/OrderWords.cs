@@ -136,7 +136,7 @@ public static class OrderWords
             (_, { } kept) when kept <= design.Bill.Horizon => $"archives keep {NumberFormat.Span(kept.Seconds)}",
             _ => $"archives outgrow the plan after {NumberFormat.Span(design.Bill.Horizon.Seconds)} (see storage.retention)",
         };
-        return $"{NumberFormat.Short(e.Workload.Accounts.Count)} accounts, transactions of {e.Workload.TransactionSize}, "
+        return $"{NumberFormat.Short(e.Workload.Accounts.Count)} accounts, transactions of {e.Workload.MeanSize}, "
             + $"{(e.Crypto.Scheme == SignatureScheme.None ? "no signatures" : $"{Scheme(e.Crypto.Scheme)} {checker}")}; {archives}";
     }
 

@@ -62,6 +62,7 @@ internal sealed record ResolvedScenario(KeyValues Root, ExperimentDefinition Ful
         if (context.Errors.Count > 0 || deployment is null)
             return null;
         ExperimentDefinition experiment = ExperimentBuilder.Build(root, deployment, thresholds);
+        MixChecks.Run(root, experiment, context);
         DetailChecks.Run(root, experiment, context);
         return context.Errors.Count > 0 ? null : new ResolvedScenario(root, experiment);
     }

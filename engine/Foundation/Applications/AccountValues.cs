@@ -30,6 +30,9 @@ public sealed class AccountValues
     /// <summary>Why the last transaction was invalid; null if it was not.</summary>
     internal Exception? Failure { get; private set; }
 
+    /// <summary>The accounts that the open transaction may change.</summary>
+    internal ReadOnlySpan<int> Writes => _accounts.AsSpan(0, _writes);
+
     /// <summary>The value of an account.</summary>
     /// <exception cref="InvalidOperationException">The transaction does not name the account, or changes one that it only
     /// reads.</exception>

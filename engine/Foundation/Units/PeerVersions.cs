@@ -7,7 +7,7 @@ public static class PeerVersions
     public const int Oldest = 3;
 
     /// <summary>The newest version that this release speaks.</summary>
-    public const int Newest = 5;
+    public const int Newest = 6;
 
     /// <summary>The first version in which nodes tell each other what they have agreed on.</summary>
     public const int WithNotices = 4;
@@ -17,4 +17,7 @@ public static class PeerVersions
 
     /// <summary>The first version in which slim nodes send each other parts of their archives.</summary>
     public const int WithArchiveParts = 5;
+
+    /// <summary>The first version in which calls may enter the log: transactions that state their own size and accounts.</summary>
+    public const int WithCalls = 6;
 }

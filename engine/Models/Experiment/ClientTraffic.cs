@@ -15,7 +15,7 @@ public sealed class ClientTraffic
     public const string GatewayHeader = "Aurigraph-Gateway";
 
     /// <summary>Room for the fields of a message beside its transactions.</summary>
-    private const int FieldBytes = 16;
+    public const int FieldBytes = 16;
 
     private const int SinglesWaitingMax = 10_000;
 

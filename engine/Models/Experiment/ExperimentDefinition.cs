@@ -93,6 +93,11 @@ public sealed record ExperimentDefinition
     /// <summary>The size of the largest transaction of the load or of a plain transfer, with its signature, in bytes.</summary>
     public long LargestTransactionBytes => Math.Max(TransferBytes, (Workload.Mix?.LargestSize.Bytes ?? 0) + Crypto.SignatureSize.Bytes);
 
+    /// <summary>The state that a transaction changes on average. Even one that changes no account is remembered, and so makes a
+    /// checkpoint due.</summary>
+    public ByteCount StateBytesPerTransaction => Workload.Mix is null ? Costs.StateBytesPerTransaction
+        : new((long)Math.Ceiling(Costs.StateBytesPerTransaction.Bytes * Math.Max(0.1, Workload.AccountsInTransfers.Written)));
+
     /// <summary>The faults to inject, in the order of the file.</summary>
     public required IReadOnlyList<Fault> Faults { get; init; }
 

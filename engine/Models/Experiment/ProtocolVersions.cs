@@ -19,6 +19,9 @@ public static class ProtocolVersions
     /// <inheritdoc cref="PeerVersions.WithHistories"/>
     public const int WithHistories = PeerVersions.WithHistories;
 
+    /// <inheritdoc cref="PeerVersions.WithCalls"/>
+    public const int WithCalls = PeerVersions.WithCalls;
+
     /// <inheritdoc cref="PeerVersions.Oldest"/>
     public static int Oldest => PeerVersions.Oldest;
 

@@ -21,7 +21,7 @@ internal sealed class NodeActor : UntypedActor
     private readonly NodePorts _ports;
     private readonly NodeLink _link;
 
-    public NodeActor(NodeSettings settings, NodePorts ports, NodeLink link, ReadinessWatch? readiness)
+    public NodeActor(NodeSettings settings, NodePorts ports, NodeLink link, PeerProtocols? peers)
     {
         _settings = settings;
         _ports = ports;
@@ -33,13 +33,15 @@ internal sealed class NodeActor : UntypedActor
             link.Batching = batching;
             var mempool = new Mempool(settings.Origin);
             link.Mempool = mempool;
-            link.Admission = Context.ActorOf(Actors.Of(() => new AdmissionActor(settings, ports, mempool, batching)), "admission");
+            var version = new VersionWait(() => peers?.Agreement?.AllowsCalls ?? true);
+            link.Admission = Context.ActorOf(
+                Actors.Of(() => new AdmissionActor(settings, ports, mempool, batching) { Version = version }), "admission");
         }
         if (settings.IsValidator)
             StartValidator(ports.Log.DiskGeneration);
         else if (settings.Subscribers.Contains(settings.Self) && settings.Follow != StreamContent.None)
             link.StreamSubscriber = Context.ActorOf(Actors.Of(() => new StreamSubscriberActor(settings, ports, link)), "observer");
-        if (readiness is not null)
+        if (peers?.Readiness is { } readiness)
             Context.ActorOf(Actors.Of(() => new ReadinessActor(readiness)), "readiness");
     }
 

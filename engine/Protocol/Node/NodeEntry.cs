@@ -28,7 +28,7 @@ public sealed class NodeEntry
         Peers = ports.Peers is { } peers ? new PeerProtocols(settings, ports, peers, link) : null;
         NodePorts own = Peers is null ? ports : ports with { Probe = Peers, Witness = Peers.History ?? ports.Witness };
         _probe = own.Probe;
-        Props = Actors.Of(() => new NodeActor(settings, own, link, Peers?.Readiness));
+        Props = Actors.Of(() => new NodeActor(settings, own, link, Peers));
     }
 
     /// <summary>Creates the node's actor.</summary>

@@ -1,3 +1,5 @@
+using Aurigraph.Applications;
+using Aurigraph.Applications.Mixes;
 using Aurigraph.Consensus.Streaming;
 using Aurigraph.Node.Ledger;
 using Aurigraph.Node.Membership;
@@ -63,8 +65,14 @@ public sealed record NodeSettings
     /// <summary>Settings for admission, batching and dissemination.</summary>
     public required OriginSettings Origin { get; init; }
 
-    /// <summary>How many transactions this node applies in parallel.</summary>
+    /// <summary>The most threads on which this node executes the transactions of a batch.</summary>
     public required int ApplyParallelism { get; init; }
+
+    /// <summary>The user's own application, which must be the same on all nodes; null for the built-in one.</summary>
+    public IApplication? Application { get; init; }
+
+    /// <summary>The kinds of transactions that the scenario expects; null for plain transfers only. No result depends on it.</summary>
+    public TransactionMix? Mix { get; init; }
 
     /// <summary>Whether this node executes transactions; slim nodes only archive them.</summary>
     public bool Executes => Self.Role != NodeRole.Slim;
@@ -223,8 +231,14 @@ public sealed record ReplicaSettings : ConsensusSettings
 /// <summary>Settings of a node that admits transactions.</summary>
 public sealed record OriginSettings
 {
-    /// <summary>Bytes of one transaction, including its signature.</summary>
+    /// <summary>Bytes of a plain transfer, including its signature.</summary>
     public required long TransactionBytes { get; init; }
+
+    /// <summary>The mean bytes of the transactions that the scenario expects; by default <see cref="TransactionBytes"/>.</summary>
+    public long MeanBytes { get => field > 0 ? field : TransactionBytes; init; }
+
+    /// <summary>The bytes of the largest transaction that the scenario expects; by default <see cref="TransactionBytes"/>.</summary>
+    public long LargestBytes { get => field > 0 ? field : TransactionBytes; init; }
 
     /// <summary>Whether transactions carry a signature that is checked.</summary>
     public required bool Signed { get; init; }

@@ -44,6 +44,7 @@ public static class RandomScenario
         if (!settings.IsValid)
             return settings;
         deployment.Fit(settings.Experiment);
+        DrawnMix.Draw(swarm, outline, settings.Experiment);
         if (!isLive && HasHugeAccounts(settings.Experiment))
             swarm.Keys.Set("drain", $"{HugeAccountDrains * drainMs}ms");
 

@@ -2,6 +2,7 @@ using Aurigraph.Consensus;
 using Aurigraph.Experiment;
 using Aurigraph.Node;
 using Aurigraph.Node.Ledger;
+using Aurigraph.Node.Transactions;
 using Aurigraph.Storage;
 using Aurigraph.Storage.Folders;
 using Aurigraph.Units;
@@ -16,13 +17,36 @@ public static class LedgerSetup
     public const long InitialBalance = 1_000_000;
 
     /// <summary>The accounts of a scenario.</summary>
-    public static AccountSettings AccountsOf(ExperimentDefinition experiment) =>
-        new(experiment.Workload.Accounts.Count, InitialBalance) { HasNonces = experiment.Storage.Nonces == NonceRule.Ordered };
+    public static AccountSettings AccountsOf(ExperimentDefinition experiment) => new(experiment.Workload.Accounts.Count, InitialBalance)
+    {
+        HasNonces = experiment.Storage.Nonces == NonceRule.Ordered,
+        KeepsTotal = experiment.Application?.KeepsTotal ?? true,
+    };
+
+    /// <summary>The name and the version of the user's own application; empty for the built-in one.</summary>
+    public static string ApplicationOf(ExperimentDefinition experiment) =>
+        experiment.Application is { } own ? FormattableString.Invariant($"{own.Name} {own.Version}") : "";
+
+    /// <summary>The calls that a node takes: as large as the scenario's, or as a request if that fits into a batch.</summary>
+    public static CallRules CallsOf(ExperimentDefinition experiment, OriginSettings origin)
+    {
+        long[] limits = [ClientTraffic.MessageBytesMax, origin.BatchBytes.Bytes, origin.Window.Bytes, origin.MempoolBytes.Bytes];
+        int bytesMax = (int)Math.Max(limits.Min(), origin.LargestBytes);
+        return new CallRules(experiment.Workload.Accounts.Count, (int)experiment.Crypto.SignatureSize.Bytes, bytesMax)
+        {
+            Kinds = experiment.Workload.Mix?.Kinds.Count ?? 0,
+            CpuNsMax = (long)Math.Ceiling(experiment.Workload.Mix?.Kinds.Max(kind => kind.CpuNs) ?? 0),
+            Application = experiment.Application,
+        };
+    }
 
     /// <summary>The settings that a data folder of a scenario is bound to.</summary>
     public static LedgerSettings FolderOf(ExperimentDefinition experiment) => new(
         experiment.Workload.TransactionSize.Bytes, experiment.Crypto, experiment.Seed, AccountsOf(experiment),
-        experiment.Consensus.Protocol);
+        experiment.Consensus.Protocol)
+    {
+        Application = ApplicationOf(experiment),
+    };
 
     /// <summary>Returns the settings of a node with accounts, and with the incarnations of the newest ledger version.</summary>
     public static NodeSettings WithLedger(NodeSettings settings, ExperimentDefinition experiment) => settings with

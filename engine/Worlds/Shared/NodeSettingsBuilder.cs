@@ -45,8 +45,7 @@ public sealed class NodeSettingsBuilder
 
     /// <summary>Returns the largest frames of an experiment.</summary>
     public static FrameLimits FramesOf(ExperimentDefinition experiment) => FrameLimits.Of(
-        experiment.Network.PeerBuffer, experiment.Batching.MaxBytes, experiment.Workload.TransactionSize + experiment.Crypto.SignatureSize,
-        experiment.Consensus);
+        experiment.Network.PeerBuffer, experiment.Batching.MaxBytes, new ByteCount(experiment.LargestTransactionBytes), experiment.Consensus);
 
     /// <summary>Returns the settings of the node with this index, from 0, in a container.</summary>
     public NodeSettings Build(Container container, int index) => Build(container, index, WholeCheckpoint.Of(_experiment, container));
@@ -68,9 +67,11 @@ public sealed class NodeSettingsBuilder
         ObserverDelay = _experiment.Observers.MaxDelay,
         ObserverWindow = _observerWindow,
         ApplyParallelism = _experiment.ApplyParallelism,
+        Application = _experiment.Application,
+        Mix = _experiment.Workload.Mix,
         Follow = container.Role == NodeRole.Slim ? container.Follow : StreamContent.Full,
         StateBuffer = ProcessBudget.StateBufferOf(_experiment, container),
-        StateBytesPerTransaction = _experiment.Costs.StateBytesPerTransaction,
+        StateBytesPerTransaction = _experiment.StateBytesPerTransaction,
         StreamWindow = LoadWindows.OfStream(_experiment, container),
         StateSize = whole is null ? _experiment.Storage.DataSize : new ByteCount(whole.Bytes),
         Frames = _frames,
@@ -102,6 +103,8 @@ public sealed class NodeSettingsBuilder
     private OriginSettings Origin(Container container) => new()
     {
         TransactionBytes = _experiment.TransferBytes,
+        MeanBytes = _experiment.TransactionBytes,
+        LargestBytes = _experiment.LargestTransactionBytes,
         Signed = _experiment.Crypto.Scheme != SignatureScheme.None,
         MempoolTransactions = _experiment.Mempool.MaxTransactions,
         MempoolBytes = _experiment.Mempool.MaxBytes,

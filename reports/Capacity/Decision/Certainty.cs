@@ -44,7 +44,7 @@ internal static class Certainty
         Workload load = scenario.Workload;
         string[] choices =
         [
-            $"{NumberFormat.Short(load.Accounts.Count)} accounts", $"transactions of {NumberFormat.Bytes(load.TransactionSize.Bytes)}",
+            $"{NumberFormat.Short(load.Accounts.Count)} accounts", $"transactions of {NumberFormat.Bytes(load.MeanSize.Bytes)}",
             scenario.Crypto.Scheme == SignatureScheme.None ? "no signatures" : $"{OrderWords.Scheme(scenario.Crypto.Scheme)} signatures",
             "no queries",
         ];

@@ -97,9 +97,10 @@ internal static class LoadAdvice
                 ? $" because it reads {Counted(slow.DiskReadsPerTransaction, "block")} for each "
                     + $"(the cache serves {slow.HitRatio * 100:0.#} % of reads)"
                 : "";
+            string why = apply.Law == Resources.HotAccountLaw ? " because those that change the same account wait for each other" : misses;
             warnings.When(true, "node.apply-below-load",
                 $"With `applyParallelism` {experiment.ApplyParallelism}, a node of {slowest.Id} applies at most " +
-                $"{Transactions(apply.Tps)} per second{misses}; {offered}");
+                $"{Transactions(apply.Tps)} per second{why}; {offered}");
         }
         if (below.FirstOrDefault(c => c.Resource == Resources.DiskBandwidth) is { } disk)
         {

@@ -16,7 +16,10 @@ internal static class ExperimentBuilder
         KeyValues batching = root.Get(ScenarioKeys.Batching);
         KeyValues mempool = root.Get(ScenarioKeys.Mempool);
         KeyValues crypto = root.Get(ScenarioKeys.Crypto);
-        Workload workload = WorkloadBuilder.Build(root.Get(ScenarioKeys.Workload), warmup + duration);
+        Workload workload = WorkloadBuilder.Build(root.Get(ScenarioKeys.Workload), warmup + duration) with
+        {
+            Mix = MixBuilder.Build(root.Get(ScenarioKeys.Workload))?.OnCoresOfSpeed(Machine(root.Get(ScenarioKeys.Machine)).CoreSpeed),
+        };
         StorageSettings storage = StorageBuilder.Build(root.Get(ScenarioKeys.Storage), workload.Accounts);
         return new ExperimentDefinition
         {

@@ -47,7 +47,8 @@ internal static class NodeKeys
         Quantities.OptionalSize.AtMost(new ByteCount(1_000_000_000)).Or("auto", null),
         "Memory per thread. A size states a memory budget, as with `runtime.base`. `auto`: 96KB in such a budget.") { Default = "auto" };
     public static readonly Key<int> ApplyParallelism = new("applyParallelism", Quantities.Integer.Between(1, 1_024),
-        "Transactions that a node applies in parallel.") { Default = "1" };
+        "Most threads on which a node executes transactions that do not conflict. Contracts below 2 us stay on one thread.")
+    { Default = "1" };
     public static readonly GroupShape Node = new("the node group", Threads, ThreadStack, ApplyParallelism);
 
     public static readonly Key<ByteCount?> RuntimeBase = new("base", Quantities.OptionalSize.Or("auto", null),

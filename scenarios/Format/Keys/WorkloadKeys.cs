@@ -106,7 +106,7 @@ internal static class WorkloadKeys
 
     public static readonly Key<ByteCount> TransactionSize = new("transactionSize",
         Quantities.Size.Between(new ByteCount(1), new ByteCount(100_000_000)),
-        "Size of a transaction without its signature.") { Default = "250B" };
+        "Size of a plain transfer without its signature.") { Default = "250B" };
     public static readonly Key<Either<ArrivalProcess>> Arrival = new("arrival",
         new EitherShape<ArrivalProcess>(new ChoiceShape<ArrivalProcess>(("poisson", ArrivalProcess.Poisson),
         ("constant", ArrivalProcess.Constant)),
@@ -137,5 +137,5 @@ internal static class WorkloadKeys
         "Offered load over time. The stages start at 0 and must cover `warmup` and `duration`.") { IsRequired = true };
 
     public static readonly GroupShape Group = new("the workload group", TransactionSize, Arrival, Retry, Client, SubmitTo, Imbalance,
-        Accounts, Operations, Stages);
+        Accounts, MixKeys.Mix, Operations, Stages);
 }

@@ -37,8 +37,7 @@ internal sealed class RoleLoad(ExperimentDefinition experiment, RoleNode node, i
                 PreciseSleep.Until(MonotonicClock.Instance.Now + Duration.FromMilliseconds(2));
             VirtualTime now = MonotonicClock.Instance.Now;
             due = VirtualTime.Max(due, now - LatenessMax);
-            byte[] content = GC.AllocateUninitializedArray<byte>(size * source.Size);
-            source.Write(content);
+            byte[] content = source.Next(size);
             node.Entry.Submit(new TransactionGroup([.. Enumerable.Repeat(now.Nanoseconds, size)], content, submitter: null));
             submitted += size;
         }

@@ -1,6 +1,5 @@
 using Aurigraph.Experiment;
 using Aurigraph.Units;
-using Aurigraph.Worlds.Load;
 
 namespace Aurigraph.Live.Tests.Transactions;
 

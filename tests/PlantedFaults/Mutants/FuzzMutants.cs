@@ -41,6 +41,7 @@ internal static class FuzzMutants
                 "_window.BlockTimeout")),
         .. StorageMutants.All,
         .. PeerMutants.All,
+        .. CallMutants.All,
     ];
 
     private static Mutant OfNode(string name, params Edit[] edits) => new(name, "engine/Protocol/Node", edits);

@@ -18,6 +18,10 @@ public sealed record TransactionMix(IReadOnlyList<TransactionKind> Kinds)
     /// <summary>The mean of a figure over all transactions.</summary>
     public double Mean(Func<TransactionKind, double> figure) => Kinds.Sum(kind => kind.Share * figure(kind));
 
+    /// <summary>The mix with its CPU times divided by a positive factor.</summary>
+    public TransactionMix OnCoresOfSpeed(double speed) =>
+        this with { Kinds = [.. Kinds.Select(kind => kind with { CpuNs = kind.CpuNs / speed })] };
+
     /// <summary>Draws the position of a kind by the shares.</summary>
     public int DrawKind(SeededGenerator draws)
     {

@@ -148,8 +148,7 @@ internal sealed partial class DemandModel
             double storeNs = StoreDemand.Of(model, timely).CpuNanoseconds;
             if (_costs.Node.IsStated)
             {
-                ForBatch(demand, Layout.All(c), Work.Applying, batches * nodes, transactions, transactions * _costs.ApplyPerTransactionNs,
-                    !isValidator);
+                ForBatch(demand, Layout.All(c), Work.Applying, batches * nodes, transactions, transactions * model.ApplyNs, !isValidator);
                 OnLoop(demand, Layout.All(c), Work.Applying, batches * nodes * Cost(NodeCost.EntryConstant), !isValidator);
                 OnLoop(demand, Layout.All(c), Work.Applying,
                     nodes * demand.Tps * model.LookupsAt(timely) * Cost(NodeCost.LookUpPerAccount), !isValidator);
@@ -159,7 +158,7 @@ internal sealed partial class DemandModel
                 demand.Allocated[c] += nodes * demand.Tps * Cost(NodeCost.AllocationPerTransaction);
             }
             Compute(demand, c, Work.Applying, batches * nodes,
-                transactions * (storeNs + (_costs.Node.IsStated ? 0 : _costs.ApplyPerTransactionNs)), _experiment.ApplyParallelism,
+                transactions * (storeNs + (_costs.Node.IsStated ? 0 : model.ApplyNs)), _experiment.ApplyParallelism,
                 follows: !isValidator);
             UseStore(demand, c, transactions);
         }

@@ -106,7 +106,7 @@ internal sealed partial class DemandModel
     private void ForBatch(Demand demand, Party party, Work work, double jobs, double transactions, double nanosecondsEach, bool follows)
     {
         bool applies = work == Work.Applying;
-        if (_costs.Node.IsStated && nanosecondsEach <= _quantum
+        if (_costs.Node.IsStated && nanosecondsEach <= _quantum && !(applies && _experiment.Workload.Mix is not null)
             && NodeCosts.IsShortJob(applies, (long)transactions, (long)(transactions * _bytes)))
             OnLoop(demand, party, work, jobs * nanosecondsEach, follows);
         else

@@ -1,3 +1,4 @@
+using Aurigraph.Applications.Mixes;
 using Aurigraph.Experiment;
 using Aurigraph.Units;
 
@@ -142,10 +143,10 @@ internal sealed class LatencyFloorModel
 
     private double Applying()
     {
-        Container leader = _layout.Containers[_layout.Leader];
         StoreModel store = _layout.StoreOf(_layout.Leader);
-        double job = _origin.BatchTransactions * store.ApplyCpuSecondsPerTransaction;
-        return (job / Pieces(job * 1e9, leader, _experiment.ApplyParallelism))
+        int threads = ParallelWork.Threads(
+            _origin.BatchTransactions * store.Execution.ParallelNs, _origin.BatchTransactions, store.Parallelism);
+        return (_origin.BatchTransactions * (store.Execution.NsOn(threads) * 1e-9))
             + (_origin.BatchTransactions * store.ReadSecondsPerTransaction) + (Cost(NodeCost.EntryConstant) / 1e9);
     }
 

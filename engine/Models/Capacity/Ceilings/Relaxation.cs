@@ -24,7 +24,7 @@ public static class Relaxation
         return resource switch
         {
             Resources.VerificationCpu => experiment with { Costs = costs with { VerifySignatureNs = costs.VerifySignatureNs / factor } },
-            Resources.Apply => experiment with { Costs = costs with { ApplyPerTransactionNs = costs.ApplyPerTransactionNs / factor } },
+            Resources.Apply => WithFasterExecution(experiment, factor),
             Resources.StoreMerging => experiment with { Costs =
                 Cheaper(costs, factor, NodeCost.FlushPerByte) with { StoreMergePerByteNs = costs.StoreMergePerByteNs / factor } },
             Resources.SerialSection => experiment with { Costs = costs
@@ -138,6 +138,12 @@ public static class Relaxation
             BatchPerTransactionNs = costs.BatchPerTransactionNs / factor,
             ApplyPerTransactionNs = costs.ApplyPerTransactionNs / factor,
         };
+
+    private static ExperimentDefinition WithFasterExecution(ExperimentDefinition experiment, double factor) => experiment with
+    {
+        Costs = experiment.Costs with { ApplyPerTransactionNs = experiment.Costs.ApplyPerTransactionNs / factor },
+        Workload = experiment.Workload with { Mix = experiment.Workload.Mix?.OnCoresOfSpeed(factor) },
+    };
 
     private static CostTable Cheaper(CostTable costs, double factor, params NodeCost[] which) =>
         costs with { Node = which.Aggregate(costs.Node, (node, cost) => node.With(cost, node.Of(cost) / factor)) };

@@ -1,3 +1,4 @@
+using Aurigraph.Applications.Mixes;
 using Aurigraph.Experiment;
 using Aurigraph.Units;
 
@@ -152,18 +153,27 @@ internal sealed partial class ResourceList
         };
     }
 
+    /// <summary>A node executes one batch after the other, so small batches leave threads idle.</summary>
     private ResourceModel Applying()
     {
-        StoreModel store = SlowestStore(m => m.ApplyCpuSecondsPerTransaction / m.Parallelism);
-        string lanes = store.Parallelism == 1 ? "1 lane" : $"{store.Parallelism} lanes";
+        StoreModel store = SlowestStore(m => m.ExecuteSecondsPerTransaction);
+        ExecutionModel work = store.Execution;
+        bool isHot = work.HotNs > work.ParallelNs / store.Parallelism;
+        string[] ofMix = _experiment.Workload.Mix is null ? [] : ["workload.mix"];
+        int Lanes(Demand d) => ParallelWork.Threads(work.ParallelNs * InBatch(d), InBatch(d), store.Parallelism);
+        static double InBatch(Demand d) => d.Batches > 0 ? d.Tps / d.Batches : 1;
+        string serial = work.SerialNs > 0 ? $"{Figures.Time(work.SerialNs / 1e9)} of the ledger + " : "";
+        string Share(int lanes) => lanes == 1 ? $"1 lane / {Figures.Time(work.TotalNs / 1e9)}"
+            : $"1 / ({serial}{Figures.Time(work.ParallelNs / 1e9)} "
+                + (isHot ? $"x {Figures.Number(work.HotNs / work.ParallelNs)} on the hottest account)" : $"/ {lanes} lanes)");
         return new ResourceModel
         {
             Resource = Resources.Apply,
-            Law = "applying",
-            Keys = ["node.applyParallelism", "costs.applyPerTransaction", "machine.coreSpeed"],
-            Use = d => (d.Tps * store.ApplyCpuSecondsPerTransaction / store.Parallelism / _running) + ValidatorsPaused(d),
+            Law = isHot ? Resources.HotAccountLaw : "applying",
+            Keys = [.. ofMix, isHot ? "workload.accounts" : "node.applyParallelism", "costs.applyPerTransaction", "machine.coreSpeed"],
+            Use = d => (d.Tps * (work.NsOn(Lanes(d)) * 1e-9) / _running) + ValidatorsPaused(d),
             Where = _ => "every validator",
-            Formula = d => $"{lanes} / {Figures.Time(store.ApplyCpuSecondsPerTransaction)}{Collecting(ValidatorsPaused(d))}",
+            Formula = d => Share(Lanes(d)) + Collecting(ValidatorsPaused(d)),
         };
     }
 
@@ -178,7 +188,7 @@ internal sealed partial class ResourceList
             Use = d => d.Tps * store.ReadSecondsPerTransaction / _running,
             Where = _ => "every validator",
             Formula = _ =>
-                $"{Figures.Number(store.ReadAhead * store.Parallelism)} threads / "
+                $"{Figures.Number(store.ReadThreads)} threads / "
                 + $"({Figures.Number(store.DiskReadsPerTransaction)} cache misses (hit ratio {Figures.Number(store.HitRatio)}) x "
                 + Figures.Time(store.ReadLatencyNs / 1e9)
                 + (store.ReadCpuSecondsPerTransaction > 0 ? $" + {Figures.Time(store.ReadCpuSecondsPerTransaction)} of CPU time" : "")

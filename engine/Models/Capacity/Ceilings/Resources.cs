@@ -48,6 +48,10 @@ public static class Resources
     /// <summary>Applying transactions in log order.</summary>
     public const string Apply = "apply";
 
+    /// <summary>The law of <see cref="Apply"/> where more threads would not help, because the transactions that change the hottest
+    /// account run one after the other. It is no resource.</summary>
+    public static string HotAccountLaw => "hot account";
+
     /// <summary>Outgoing NIC bandwidth of the leader's container.</summary>
     public const string LeaderEgress = "leader-egress";
 

@@ -7,7 +7,10 @@ namespace Aurigraph.Capacity.Draws;
 public static class UnknownCosts
 {
     private static readonly string[] Keys =
-        ["costs", "machine", "network", "runtime", "deployment.hosts", "deployment.containers[].volume", "storage.writeAmplification"];
+        [
+            "costs", "machine", "network", "runtime", "deployment.hosts", "deployment.containers[].volume", "storage.writeAmplification",
+            "workload.mix[].cpu",
+        ];
 
     /// <summary>Whether a key is an unknown cost.</summary>
     /// <param name="path">A scenario key with the indexes of its items.</param>

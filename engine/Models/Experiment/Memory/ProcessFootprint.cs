@@ -142,7 +142,7 @@ public sealed class ProcessFootprint
         double intervals = load.Seconds / (StoreModel.CheckpointInterval.Seconds * _experiment.Live.Slowdown);
         _recentTransactions = (_recentTransactions * Math.Max(0, 1 - intervals)) + (load.Transactions / Math.Max(1, intervals));
         // A checkpoint begins when its time has come, or when the changes take half of what may wait for the disk.
-        double bySize = Math.Min(_buffersBytes, Budget.StateBuffer.Bytes) / 2 / _experiment.Costs.StateBytesPerTransaction.Bytes;
+        double bySize = Math.Min(_buffersBytes, Budget.StateBuffer.Bytes) / 2 / _experiment.StateBytesPerTransaction.Bytes;
         double transactions = Math.Max(1, Math.Min(_recentTransactions, bySize));
         double checkpoint = _store.ChangedBytes(transactions);
         if (_experiment.Storage.IsOnDisk)

@@ -2,7 +2,7 @@ using System.Numerics;
 using Aurigraph.Experiment;
 using Aurigraph.Units;
 
-namespace Aurigraph.Experiment.Settings;
+namespace Aurigraph.Experiment;
 
 /// <summary>Draws accounts by popularity: first a popularity group by its total probability, then an account of that group. Account numbers
 /// are spread like hashes, so that accounts of similar popularity are far apart and a cached block mostly holds unrelated ones.</summary>

@@ -16,6 +16,10 @@ public sealed record Workload
     /// <summary>The mean size of a transaction without its signature.</summary>
     public ByteCount MeanSize => Mix is null ? TransactionSize : new((long)Math.Round(Mix.Mean(kind => kind.Size.Bytes)));
 
+    /// <summary>The accounts that a transaction names and changes on average, as multiples of the two that a transfer has.</summary>
+    public (double Named, double Written) AccountsInTransfers =>
+        Mix is null ? (1, 1) : (Mix.Mean(kind => kind.Reads + kind.Writes) / 2, Mix.Mean(kind => kind.Writes) / 2);
+
     /// <summary>How arrivals are spaced.</summary>
     public required ArrivalProcess Arrival { get; init; }
 

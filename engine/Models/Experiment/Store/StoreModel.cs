@@ -104,6 +104,9 @@ public sealed record StoreModel
     /// <summary>CPU time of applying a transaction whose accounts were looked up, nanoseconds.</summary>
     public required double ApplyNs { get; init; }
 
+    /// <summary>How threads can share <see cref="ApplyNs"/>; by default without any conflict.</summary>
+    public ExecutionModel Execution { get => field == default ? new ExecutionModel(0, ApplyNs, 0) : field; init; }
+
     /// <summary>CPU time of looking up an account, nanoseconds.</summary>
     public double ReadCpuNs { get; init; }
 
@@ -118,6 +121,15 @@ public sealed record StoreModel
 
     /// <summary>How many transactions are applied in parallel; at most the number of cores and of threads.</summary>
     public required int Parallelism { get; init; }
+
+    /// <summary>How many accounts are looked up at once; at least 1. Threads for the contracts of a mix add none.</summary>
+    public double ReadThreads { get => field > 0 ? field : ReadAhead * Parallelism; init; }
+
+    /// <summary>Those of <see cref="ReadsPerTransaction"/> that a transaction also changes, as a share from 0 to 1.</summary>
+    public double WrittenShare { get; init; } = 1;
+
+    /// <summary>Accounts on disk that a transaction changes.</summary>
+    public double WritesPerTransaction => ReadsPerTransaction * WrittenShare;
 
     /// <summary>Estimates how many different accounts a checkpoint has; null to count every account that its transactions name.</summary>
     public TouchedAccounts? Touched { get; init; }
@@ -164,11 +176,14 @@ public sealed record StoreModel
     /// <summary>Seconds that all threads of the store together need for the accounts of a transaction, if disk and cores are otherwise
     /// idle.</summary>
     public double ReadSecondsPerTransaction =>
-        (ReadCpuSecondsPerTransaction + (DiskReadsPerTransaction * ReadLatencyNs * SecondsPerNanosecond)) / ReadAhead / Parallelism;
+        (ReadCpuSecondsPerTransaction + (DiskReadsPerTransaction * ReadLatencyNs * SecondsPerNanosecond)) / ReadThreads;
+
+    /// <summary>Seconds from one executed transaction to the next, if their accounts are at hand.</summary>
+    public double ExecuteSecondsPerTransaction => Execution.NsOn(Parallelism) * SecondsPerNanosecond;
 
     /// <summary>Seconds from one applied transaction to the next. The rate of a node is at most 1 / this, however many cores it has.
     /// Accounts of one group of batches are looked up while another group is applied.</summary>
-    public double ApplySecondsPerTransaction => Math.Max(ApplyCpuSecondsPerTransaction / Parallelism, ReadSecondsPerTransaction);
+    public double ApplySecondsPerTransaction => Math.Max(ExecuteSecondsPerTransaction, ReadSecondsPerTransaction);
 
     /// <summary>How many threads share a request for accounts, if the store has that many; at least 1.</summary>
     /// <param name="lookups">The accounts; not negative.</param>
@@ -180,8 +195,8 @@ public sealed record StoreModel
     /// <param name="held">How many transactions were applied since the last durable checkpoint began; not negative.</param>
     /// <param name="transactions">How many transactions follow; not negative.</param>
     /// <returns>From 0 to 1.</returns>
-    public double LookupShare(double held, double transactions) => transactions * ReadsPerTransaction is > 0 and < double.PositiveInfinity
-        ? Touched?.NewShare(held * ReadsPerTransaction, transactions * ReadsPerTransaction) ?? 1 : 1;
+    public double LookupShare(double held, double transactions) => transactions * WritesPerTransaction is > 0 and < double.PositiveInfinity
+        ? Touched?.NewShare(held * WritesPerTransaction, transactions * WritesPerTransaction) ?? 1 : 1;
 
     /// <summary>Lookups per transaction, at least: a node holds the accounts of two checkpoints at most.</summary>
     /// <param name="transactions">How many transactions a checkpoint has; not negative.</param>
@@ -195,7 +210,7 @@ public sealed record StoreModel
     /// <param name="transactions">How many transactions were applied since the last checkpoint; not negative.</param>
     public double ChangedBytes(double transactions) => Pages > 0
         ? Pages * BlockBytes * (1 - DeterministicMath.Exp(-transactions * StateBytesPerTransaction / BlockBytes / Pages))
-        : transactions * StateBytesPerTransaction * (Touched?.FirstShare(transactions * ReadsPerTransaction) ?? 1);
+        : transactions * StateBytesPerTransaction * (Touched?.FirstShare(transactions * WritesPerTransaction) ?? 1);
 
     /// <summary>CPU time of a checkpoint, nanoseconds.</summary>
     /// <param name="costs">The costs of the node.</param>
@@ -204,7 +219,7 @@ public sealed record StoreModel
     {
         ArgumentNullException.ThrowIfNull(costs);
         double perByte = Pages > 0 ? costs.Of(NodeCost.CheckpointPerByte)
-            : StateBytesPerTransaction > 0 ? costs.Of(NodeCost.StoreWritePerAccount) * ReadsPerTransaction / StateBytesPerTransaction : 0;
+            : StateBytesPerTransaction > 0 ? costs.Of(NodeCost.StoreWritePerAccount) * WritesPerTransaction / StateBytesPerTransaction : 0;
         return costs.Of(NodeCost.CheckpointConstant) + (perByte > 0 ? perByte * ChangedBytes(transactions) : 0);
     }
 
@@ -246,7 +261,8 @@ public sealed record StoreModel
             : stores ? Math.Min(1, data / Math.Max(1, flush)) : 1;
         double flushed = storage.WriteAmplification is { } given ? Math.Min(given, compression) : compression * notBuffered;
         double merged = storage.WriteAmplification is { } all ? all - flushed : tree.MergedPerByte * compression * notBuffered;
-        double log = experiment.TransactionBytes;
+        (double named, double written) = experiment.Workload.AccountsInTransfers;
+        ExecutionModel execution = executes ? ExecutionModel.Of(experiment) : default;
         (double cached, double indexBlocks) = looksUp ? Cached(experiment, Share(container.StateCache, container), data, tree) : (1, 0);
         double missed = existing * notBuffered * (1 - cached);
         return new StoreModel
@@ -254,13 +270,14 @@ public sealed record StoreModel
             HasStore = stores,
             OffersCachedLookups = storage.Engine == StateEngine.RocksDb,
             HitRatio = 1 - missed,
-            ReadsPerTransaction = looksUp ? costs.StoreReadsPerTransaction : 0,
+            ReadsPerTransaction = looksUp ? costs.StoreReadsPerTransaction * named : 0,
+            WrittenShare = named > 0 ? written / named : 1,
             BlocksPerMiss = 1 + (DeterministicMath.Pow(FilterErrorPerBit, storage.BloomFilterBits) * tree.RunsAbove)
                 + (missed > 0 ? indexBlocks * notBuffered / missed : 0),
             BlockBytesOnDisk = BlockBytes * compression,
             StateBytesPerTransaction = !stores ? 0
-                : looksUp ? costs.StateBytesPerTransaction.Bytes
-                : Math.Max(1, costs.StoreReadsPerTransaction) * BlockBytes,
+                : looksUp ? experiment.StateBytesPerTransaction.Bytes
+                : Math.Max(1, costs.StoreReadsPerTransaction * written) * BlockBytes,
             LoggedPerByte = stores ? 1 : 0,
             FlushedPerByte = flushed,
             MergedPerByte = merged,
@@ -268,18 +285,20 @@ public sealed record StoreModel
             FlushCpuPerByteNs = flushed * costs.Node.Of(NodeCost.FlushPerByte),
             Sharing = costs.Node.IsStated ? container.Nodes.Count / container.Processes : 1,
             SlowdownBytes = buffer,
-            LogBytesPerTransaction = Logs(container) ? log : 0,
-            ApplyNs = executes ? costs.ApplyPerTransactionNs : 0,
+            LogBytesPerTransaction = Logs(container) ? experiment.TransactionBytes : 0,
+            ApplyNs = execution.TotalNs,
+            Execution = execution,
             ReadCpuNs = costs.StoreReadCpuNs,
             MissCpuNs = costs.StoreMissCpuNs,
             ReadLatencyNs = costs.DiskReadLatency.Nanoseconds,
             ReadAhead = Math.Max(1, costs.StoreReadAhead),
+            ReadThreads = experiment.Workload.Mix is null ? 0 : Math.Max(1, costs.StoreReadAhead),
             Parallelism = Math.Max(1, Math.Min(experiment.ApplyParallelism, Math.Min(container.WholeCores, container.Threads))),
             Touched = looksUp ? touched : null,
             Pages = pages,
             Whole = whole,
             CheckpointTransactionsMax = whole is not null ? double.PositiveInfinity
-                : ProcessBudget.StateBufferOf(experiment, container).Bytes / 2.0 / Math.Max(1, costs.StateBytesPerTransaction.Bytes),
+                : ProcessBudget.StateBufferOf(experiment, container).Bytes / 2.0 / Math.Max(1, experiment.StateBytesPerTransaction.Bytes),
         };
     }
 

@@ -17,6 +17,9 @@ internal sealed class AdmissionActor(NodeSettings settings, NodePorts ports, Mem
     private readonly Queue<TransactionGroup> _waitingForLock = new();
     private bool _isLocked;
 
+    /// <summary>By default, the network has no versions.</summary>
+    public VersionWait Version { get; init; } = new(() => true);
+
     // The groups that are being checked; null if they may overtake each other. The mempool bounds them.
     private readonly Turns<SignaturesChecked>? _turns = settings.Origin.KeepsOrder ? new() : null;
 
@@ -27,6 +30,11 @@ internal sealed class AdmissionActor(NodeSettings settings, NodePorts ports, Mem
         {
             case Submission submission:
                 Admit(submission.Group);
+                break;
+            case VersionDue:
+                Array.ForEach(Version.Release(), Receive);
+                if (Version.Count > 0)
+                    CheckVersionLater();
                 break;
             case RequestsReceived received:
                 Check(received.Group, received.Turn);
@@ -51,18 +59,40 @@ internal sealed class AdmissionActor(NodeSettings settings, NodePorts ports, Mem
     private void Admit(TransactionGroup group)
     {
         int taken = (int)Math.Clamp(mempool.FreeTransactions, 0, group.Count);
+        long bytes = group.BytesOfFirst(taken, _settings.TransactionBytes);
+        if (!mempool.HasRoomForSizes(taken, bytes))
+            taken = 0;
         if (taken < group.Count)
             ports.Probe.On(new Rejected(settings.Self, RejectionReason.Overloaded, group, group.Count - taken));
         if (taken == 0)
             return;
-        long bytes = taken * _settings.TransactionBytes;
         if (!ports.Memory.TryTake(MemoryAccount.Mempool, bytes))
         {
             ports.Probe.On(new Rejected(settings.Self, RejectionReason.Memory, group.Take(taken), taken));
             return;
         }
-        mempool.Take(taken);
+        mempool.Take(taken, bytes);
         TransactionGroup admitted = group.Take(taken);
+        if (!Version.TryHold(admitted))
+            Receive(admitted);
+        else if (Version.Count == 1)
+            CheckVersionLater();
+    }
+
+    private void CheckVersionLater() =>
+        Context.System.Scheduler.ScheduleTellOnce((VersionWait.Interval * settings.Slowdown).ToTimeSpan(), Self, new VersionDue(), Self);
+
+    private long BytesOf(TransactionGroup group) => group.BytesOfFirst(group.Count, _settings.TransactionBytes);
+
+    private void Receive(TransactionGroup admitted)
+    {
+        (int taken, long bytes) = (admitted.Count, BytesOf(admitted));
+        if (!Version.Allows(admitted))
+        {
+            ports.Probe.On(new Rejected(settings.Self, RejectionReason.Unreachable, admitted, taken));
+            Free(taken, bytes);
+            return;
+        }
         long turn = _turns?.Begin() ?? 0;
         if (_settings.RequestsCost)
             ports.Compute.Run(
@@ -75,10 +105,10 @@ internal sealed class AdmissionActor(NodeSettings settings, NodePorts ports, Mem
     private void Check(TransactionGroup admitted, long turn)
     {
         int taken = admitted.Count;
-        long bytes = taken * _settings.TransactionBytes;
+        long bytes = BytesOf(admitted);
         bool verifies = _settings.Signed && !admitted.IsVerified;
         SignatureCheck? check = verifies && !admitted.Content.IsEmpty && ports.Signatures is { } verifier
-            ? new SignatureCheck(admitted.Content, (int)_settings.TransactionBytes, verifier)
+            ? new SignatureCheck(admitted.Content, taken, (int)_settings.TransactionBytes, verifier)
             : null;
         // With a real signature check, transactions count as admitted only once they are found valid.
         if (check is null)
@@ -126,7 +156,7 @@ internal sealed class AdmissionActor(NodeSettings settings, NodePorts ports, Mem
             else
             {
                 ports.Probe.On(new Rejected(settings.Self, RejectionReason.Invalid, part, part.Count));
-                Free(part.Count, part.Count * _settings.TransactionBytes);
+                Free(part.Count, BytesOf(part));
             }
             from = to;
         }
@@ -149,19 +179,21 @@ internal sealed class AdmissionActor(NodeSettings settings, NodePorts ports, Mem
             return;
         _isLocked = true;
         ports.Compute.Run(
-            new ComputeJob(ComputeKind.SerialSection, next.Count, next.Count * _settings.TransactionBytes, 1),
+            new ComputeJob(ComputeKind.SerialSection, next.Count, BytesOf(next), 1),
             Self, new LockReleased(next));
     }
 
     private void Free(int count, long bytes)
     {
-        mempool.Free(count);
+        mempool.Free(count, bytes);
         if (mempool.Transactions < 0)
             throw new InvariantException(settings.Self, $"the mempool freed {-mempool.Transactions} transactions more than it held");
         ports.Memory.Release(MemoryAccount.Mempool, bytes);
     }
 
     private sealed record RequestsReceived(TransactionGroup Group, long Turn);
+
+    private sealed record VersionDue;
 
     private sealed record LockReleased(TransactionGroup Group);
 

@@ -21,6 +21,9 @@ internal sealed class AgreementRules(IReadOnlyList<NodeId> peers, int newest, in
     /// <summary>Whether this node has founded its network since it started, so that it has met all nodes that have taken part.</summary>
     public bool IsFounder { get; set; }
 
+    /// <summary>Validators that join later, and for which a new network does not wait.</summary>
+    public IReadOnlyList<NodeId> Late { get; init; } = [];
+
     /// <summary>The peers that this node has a control lane to, with the version of that lane.</summary>
     public IReadOnlyDictionary<NodeId, int> Connected => _connected;
 
@@ -32,7 +35,7 @@ internal sealed class AgreementRules(IReadOnlyList<NodeId> peers, int newest, in
 
     /// <summary>The peers whose promise a version needs. Until a node that admits transactions has come, waiting costs nothing.</summary>
     private IEnumerable<NodeId> Needed => IsFounder && (admitting == NodeRole.Validator || _met.Any(p => p.Role == admitting))
-        ? peers.Where(p => p.Role == NodeRole.Validator || _met.Contains(p))
+        ? peers.Where(p => (p.Role == NodeRole.Validator && !Late.Contains(p)) || _met.Contains(p))
         : peers;
 
     /// <summary>The control lane to a peer is up, with this version.</summary>

@@ -45,7 +45,11 @@ public sealed class NetworkAgreement : IChore
         (_settings, _ports, _peers, _folder, _node, _history) = (settings, ports, peers, folder, node, history);
         _pace = new NoticePace(settings.Self, settings.Slowdown);
         NodeId[] others = [.. settings.Peers.Nodes.Where(n => n != settings.Self)];
-        _rules = new AgreementRules(others, Newest, settings.Validators.Count, settings.Peers.Admitting);
+        _rules = new AgreementRules(others, Newest, settings.Validators.Count, settings.Peers.Admitting)
+        {
+            // A load with calls could not begin until the last validator has joined.
+            Late = settings.Mix is null ? [] : settings.Joining,
+        };
         _stored = folder.Versions;
         _wasFounded = settings.IsValidator && ports.Log.DiskGeneration.IsFounded;
         LearnFounders();
@@ -78,6 +82,16 @@ public sealed class NetworkAgreement : IChore
     /// <summary>Completes with a number that identifies this ledger, even among ledgers with the same cluster name. A validator
     /// knows it from its founders, and the other nodes hear it from a validator.</summary>
     public Task<long> Ledger => _ledger.Task;
+
+    /// <summary>Whether all nodes have promised to read calls, so that they may enter the log.</summary>
+    public bool AllowsCalls
+    {
+        get
+        {
+            lock (_gate)
+                return _stored.State >= PeerVersions.WithCalls;
+        }
+    }
 
     private int Newest => _settings.Peers.NewestVersion;
 

@@ -1,3 +1,4 @@
+using Aurigraph.Node.Transactions;
 using Aurigraph.Ordering.Batches;
 using Aurigraph.Units;
 
@@ -23,6 +24,21 @@ public sealed class OriginBatch(IReadOnlyList<TransactionGroup> groups, int coun
 
     /// <summary>Whether its transactions are materialised.</summary>
     internal bool IsMaterialised => !Groups[0].Content.IsEmpty;
+
+    /// <inheritdoc cref="BatchReference.CallKinds"/>
+    internal byte[] DescribedCalls()
+    {
+        List<byte>? kinds = null;
+        for (int i = 0; i < Groups.Count && Payload.Content.IsEmpty; i++)
+        {
+            foreach (TransactionShape shape in Groups[i].Shapes.Span)
+            {
+                if (shape.Kind != TransactionShape.Transfer)
+                    (kinds ??= []).Add(shape.Kind);
+            }
+        }
+        return kinds?.ToArray() ?? [];
+    }
 
     /// <summary>Assembles the body and computes its digest.</summary>
     internal void Assemble()

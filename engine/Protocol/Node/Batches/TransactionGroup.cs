@@ -1,3 +1,4 @@
+using Aurigraph.Node.Transactions;
 using Aurigraph.Units;
 
 namespace Aurigraph.Node.Batches;
@@ -18,7 +19,7 @@ public sealed class TransactionGroup
 
     /// <summary>Creates a group of materialised transactions.</summary>
     /// <param name="scheduled">When each is due, in nanoseconds, in ascending order; at least one. Not copied.</param>
-    /// <param name="content">The concatenated transactions, all of the same length. Not copied.</param>
+    /// <param name="content">The concatenated transactions. Not copied. If there are calls, set <see cref="Shapes"/>.</param>
     /// <param name="submitter">Identifies who receives the results, or null.</param>
     public TransactionGroup(long[] scheduled, ReadOnlyMemory<byte> content, object? submitter)
         : this(scheduled, 0, content, submitter)
@@ -43,6 +44,9 @@ public sealed class TransactionGroup
     /// <summary>The concatenated transactions; empty if they are not materialised.</summary>
     public ReadOnlyMemory<byte> Content { get; }
 
+    /// <summary>The size and the kind of each transaction; may be empty if all are plain transfers.</summary>
+    public ReadOnlyMemory<TransactionShape> Shapes { get; init; }
+
     /// <summary>Identifies who receives the results, or null.</summary>
     public object? Submitter { get; }
 
@@ -65,6 +69,33 @@ public sealed class TransactionGroup
     /// <summary>When the group was admitted: the end of its admission phase.</summary>
     public VirtualTime AdmittedAt { get; internal set; }
 
+    /// <summary>The bytes of the first transactions, with their signatures.</summary>
+    /// <param name="count">Their number, from 0 to <see cref="Count"/>.</param>
+    /// <param name="transferBytes">The size of a plain transfer.</param>
+    public long BytesOfFirst(int count, long transferBytes) => Shapes.IsEmpty ? count * transferBytes : Sum(Shapes.Span[..count]);
+
+    /// <summary>How many of the first transactions fit into so many bytes, if a plain transfer has the other number.</summary>
+    public int CountWithin(long bytes, long transferBytes)
+    {
+        if (Shapes.IsEmpty)
+            return (int)Math.Clamp(bytes / transferBytes, 0, Count);
+        int count = 0;
+        for (ReadOnlySpan<TransactionShape> shapes = Shapes.Span; count < shapes.Length && shapes[count].Bytes <= bytes; count++)
+            bytes -= shapes[count].Bytes;
+        return count;
+    }
+
+    /// <summary>The bytes of each transaction; nothing if they are not materialised.</summary>
+    public IEnumerable<ReadOnlyMemory<byte>> Transactions()
+    {
+        for (int i = 0, at = 0; at < Content.Length; i++)
+        {
+            int length = Shapes.IsEmpty ? Content.Length / Count : Shapes.Span[i].Bytes;
+            yield return Content.Slice(at, length);
+            at += length;
+        }
+    }
+
     /// <summary>Splits the group after a number of transactions.</summary>
     public (TransactionGroup Head, TransactionGroup Tail) Split(int count) => (Part(0, count), Part(count, Count - count));
 
@@ -74,6 +105,7 @@ public sealed class TransactionGroup
     /// <summary>Returns the group with a copy of its bytes. A part would keep those of the whole submission in memory.</summary>
     public TransactionGroup Detached() => new(_scheduled, _first, Content.ToArray(), Submitter)
     {
+        Shapes = Shapes,
         AdmittedAt = AdmittedAt,
         Attempt = Attempt,
         IsVerified = IsVerified,
@@ -86,12 +118,22 @@ public sealed class TransactionGroup
     public TransactionGroup Part(int from, int count)
     {
         int size = Content.Length / Count;
-        return new TransactionGroup(_scheduled[from..(from + count)], _first + from, Content.Slice(from * size, count * size), Submitter)
+        ReadOnlyMemory<byte> content = size == 0 ? default : Content[(int)BytesOfFirst(from, size)..(int)BytesOfFirst(from + count, size)];
+        return new TransactionGroup(_scheduled[from..(from + count)], _first + from, content, Submitter)
         {
+            Shapes = Shapes.IsEmpty ? default : Shapes.Slice(from, count),
             AdmittedAt = AdmittedAt,
             Attempt = Attempt,
             IsVerified = IsVerified,
             GatheredFor = GatheredFor,
         };
+    }
+
+    private static long Sum(ReadOnlySpan<TransactionShape> shapes)
+    {
+        long bytes = 0;
+        foreach (TransactionShape shape in shapes)
+            bytes += shape.Bytes;
+        return bytes;
     }
 }

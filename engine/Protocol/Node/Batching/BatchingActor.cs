@@ -18,8 +18,13 @@ internal sealed class BatchingActor(NodeSettings settings, NodePorts ports, IAct
     // The batches whose digests are being computed; null if they may overtake each other. The mempool bounds them.
     private readonly Turns<BatchDigested>? _turns = settings.Origin.KeepsOrder ? new() : null;
 
+    // With a limit on unfinished batches: the transactions that are in no batch yet. The mempool bounds them.
+    private readonly LinkedList<TransactionGroup> _waiting = new();
+
+    // The open batch.
     private List<TransactionGroup> _groups = [];
     private int _count;
+    private long _bytes;
     private int _underWay;
     private long _closed;
 
@@ -28,9 +33,6 @@ internal sealed class BatchingActor(NodeSettings settings, NodePorts ports, IAct
     private VirtualTime _timerAt = VirtualTime.Never;
 
     private bool ClosesByAge => _settings.BatchesUnderWay == 0;
-
-    private long Limit { get; } =
-        Math.Min(settings.Origin.BatchTransactions, Math.Max(1, settings.Origin.BatchBytes.Bytes / settings.Origin.TransactionBytes));
 
     /// <inheritdoc/>
     protected override void OnReceive(object message)
@@ -75,66 +77,51 @@ internal sealed class BatchingActor(NodeSettings settings, NodePorts ports, IAct
     {
         if (!ClosesByAge)
         {
-            _groups.Add(group);
-            _count += group.Count;
+            _waiting.AddLast(group);
             CloseWaiting();
             return;
         }
-        long limit = Limit;
-        TransactionGroup? rest = group;
-        while (rest is not null)
+        for (TransactionGroup? rest = group; rest is not null;)
         {
-            int room = (int)Math.Min(limit - _count, rest.Count);
-            TransactionGroup part = rest;
-            (part, rest) = room < rest.Count ? rest.Split(room) : (rest, null);
-            if (_count == 0)
-                StartAgeing(part);
-            _groups.Add(part);
-            _count += part.Count;
-            if (_count == limit)
+            bool opens = _count == 0;
+            rest = Fill(rest);
+            if (opens)
+                StartAgeing(_groups[0]);
+            bool hasRoom = _count < _settings.BatchTransactions && _bytes + _settings.MeanBytes <= _settings.BatchBytes.Bytes;
+            if (rest is not null || !hasRoom)
                 Close(Full);
         }
     }
 
-    private BatchCloseReason Full => Limit == _settings.BatchTransactions ? BatchCloseReason.Transactions : BatchCloseReason.Bytes;
+    private BatchCloseReason Full => _count == _settings.BatchTransactions ? BatchCloseReason.Transactions : BatchCloseReason.Bytes;
 
-    /// <summary>Closes batches while the limit on unfinished batches allows. Only the mempool limits the waiting transactions, so some may
-    /// remain for the next batch.</summary>
-    private void CloseWaiting()
+    /// <summary>Adds as many transactions to the open batch as fit, and returns the others. An empty batch takes at least one.</summary>
+    private TransactionGroup? Fill(TransactionGroup group)
     {
-        while (_count > 0 && _underWay < _settings.BatchesUnderWay)
-        {
-            List<TransactionGroup> left = [];
-            int leftCount = 0;
-            if (_count > Limit)
-                (left, leftCount) = SetAside((int)(_count - Limit));
-            _underWay++;
-            Close(leftCount > 0 ? Full : BatchCloseReason.Waiting);
-            (_groups, _count) = (left, leftCount);
-        }
+        int byBytes = group.CountWithin(_settings.BatchBytes.Bytes - _bytes, _settings.TransactionBytes);
+        int room = Math.Min(_settings.BatchTransactions - _count, Math.Max(byBytes, _count == 0 ? 1 : 0));
+        if (room == 0)
+            return group;
+        _groups.Add(group.Take(room));
+        (_count, _bytes) = (_count + room, _bytes + group.BytesOfFirst(room, _settings.TransactionBytes));
+        return room < group.Count ? group.Part(room, group.Count - room) : null;
     }
 
-    /// <summary>Removes the last transactions from those that wait and returns them.</summary>
-    private (List<TransactionGroup> Groups, int Count) SetAside(int count)
+    /// <summary>Closes batches while the limit on unfinished batches allows. Some transactions may remain for the next batch.</summary>
+    private void CloseWaiting()
     {
-        List<TransactionGroup> aside = [];
-        int taken = 0;
-        while (taken < count)
+        while (_waiting.First is { } first && _underWay < _settings.BatchesUnderWay)
         {
-            TransactionGroup last = _groups[^1];
-            _groups.RemoveAt(_groups.Count - 1);
-            int most = count - taken;
-            if (last.Count > most)
-            {
-                (TransactionGroup stays, TransactionGroup goes) = last.Split(last.Count - most);
-                _groups.Add(stays);
-                last = goes;
-            }
-            aside.Insert(0, last);
-            taken += last.Count;
+            TransactionGroup? rest = Fill(first.Value);
+            if (rest is null)
+                _waiting.RemoveFirst();
+            else
+                first.Value = rest;
+            if (rest is null && _waiting.Count > 0)
+                continue;
+            _underWay++;
+            Close(rest is null ? BatchCloseReason.Waiting : Full);
         }
-        _count -= taken;
-        return (aside, taken);
     }
 
     /// <summary>Starts the timer for the age of a batch. The age counts from when the first transaction of the group was due; the group was
@@ -169,9 +156,8 @@ internal sealed class BatchingActor(NodeSettings settings, NodePorts ports, IAct
 
     private void Close(BatchCloseReason cause)
     {
-        var batch = new OriginBatch(_groups, _count, _count * _settings.TransactionBytes);
-        _groups = [];
-        _count = 0;
+        var batch = new OriginBatch(_groups, _count, _bytes);
+        (_groups, _count, _bytes) = ([], 0, 0);
         ports.Compute.Run(
             new ComputeJob(
                 ComputeKind.CloseBatch, batch.Count, batch.Bytes, 1, batch.IsMaterialised ? (_, _) => batch.Assemble() : null),

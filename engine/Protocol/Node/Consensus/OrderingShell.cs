@@ -174,7 +174,7 @@ internal sealed class OrderingShell
     private void CheckSignaturesOf(HeldBody held)
     {
         SignatureCheck? check = held.Body.IsMaterialised && _ports.Signatures is { } verifier
-            ? new SignatureCheck(held.Body.Payload.Content, (int)_settings.Origin.TransactionBytes, verifier)
+            ? new SignatureCheck(held.Body.Payload.Content, held.Body.Reference.Count, (int)_settings.Origin.TransactionBytes, verifier)
             : null;
         _ports.Compute.Run(
             new ComputeJob(

@@ -195,7 +195,7 @@ internal sealed class OriginActor : UntypedActor
         long sequence = ++_lastSequence;
         var id = new BatchId(_settings.Self, _incarnation, sequence);
         BatchDigest digest = batch.IsMaterialised ? batch.Digest : DescribedDigest(id, batch.Count);
-        batch.Reference = new BatchReference(id, digest, batch.Count, batch.Bytes);
+        batch.Reference = new BatchReference(id, digest, batch.Count, batch.Bytes) { CallKinds = batch.DescribedCalls() };
         _lastSent = batch.Reference;
         if (_open.Count == 0)
             _progressAt = _ports.Clock.Now;

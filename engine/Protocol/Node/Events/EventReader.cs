@@ -1,7 +1,9 @@
 using System.Buffers.Binary;
+using System.Runtime.InteropServices;
 using System.Text;
 using Aurigraph.Node.Batches;
 using Aurigraph.Node.Ledger;
+using Aurigraph.Node.Transactions;
 using Aurigraph.Ordering.Batches;
 using Aurigraph.Units;
 
@@ -98,7 +100,11 @@ public ref struct EventReader(ReadOnlySpan<byte> fields, VirtualTime at, Virtual
         for (int i = 0; i < groups.Length; i++)
         {
             VirtualTime admittedAt = Time();
-            groups[i] = new TransactionGroup(Times()) { AdmittedAt = admittedAt };
+            groups[i] = new TransactionGroup(Times())
+            {
+                AdmittedAt = admittedAt,
+                Shapes = MemoryMarshal.Cast<byte, TransactionShape>(Bytes()).ToArray(),
+            };
             count += groups[i].Count;
         }
         return new OriginBatch(groups, count, bytes) { Number = number, ClosedAt = closedAt };

@@ -1,4 +1,5 @@
 using System.Buffers.Binary;
+using System.Runtime.InteropServices;
 using System.Text;
 using Aurigraph.Node.Batches;
 using Aurigraph.Node.Ledger;
@@ -90,7 +91,7 @@ public sealed class EventWriter
     {
         Long(batch.Number).Time(batch.ClosedAt).Long(batch.Bytes).Int(batch.Groups.Count);
         foreach (TransactionGroup group in batch.Groups)
-            Time(group.AdmittedAt).Longs(group.Scheduled);
+            Time(group.AdmittedAt).Longs(group.Scheduled).Bytes(MemoryMarshal.AsBytes(group.Shapes.Span));
         return this;
     }
 

@@ -8,7 +8,7 @@ namespace Aurigraph.Node.Events;
 /// <param name="Node">The node.</param>
 /// <param name="Index">The entry.</param>
 /// <param name="Content">The executed transactions, one after the other; empty if they are only described.</param>
-/// <param name="Size">The size of one transaction in bytes.</param>
+/// <param name="Size">The size of a plain transfer in bytes.</param>
 /// <param name="Repeated">How many were skipped because they had been executed before, or because their nonce is too old.</param>
 public sealed record Executed(NodeId Node, LogIndex Index, ReadOnlyMemory<byte> Content, int Size, int Repeated) : NodeEvent(Node)
 {
@@ -17,6 +17,9 @@ public sealed record Executed(NodeId Node, LogIndex Index, ReadOnlyMemory<byte> 
 
     /// <summary>The result of each of its transactions, skipped ones included; empty unless this node has admitted them.</summary>
     public ReadOnlyMemory<TransferResult> Results { get; init; }
+
+    /// <summary>With the user's own application, a hash of what each executed transaction did; otherwise empty.</summary>
+    public ReadOnlyMemory<ulong> Effects { get; init; }
 
     /// <summary>All contracts after the batch; null if it deploys none.</summary>
     public ContractStore? Contracts { get; init; }

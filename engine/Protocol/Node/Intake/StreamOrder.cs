@@ -14,14 +14,18 @@ public sealed class StreamOrder
     /// <summary>Returns how many of the next transactions must be refused, because they would overtake another. The one after them may be
     /// submitted.</summary>
     /// <param name="transactions">At least one transaction, one after the other.</param>
-    /// <param name="size">The size of each in bytes.</param>
+    /// <param name="size">The size of a plain transfer in bytes.</param>
     public int CountOvertaking(ReadOnlySpan<byte> transactions, int size)
     {
         if (_awaited is not { } awaited)
             return 0;
         int count = 0;
-        while (count * size < transactions.Length && KeyOf(transactions[(count * size)..]) != awaited)
+        foreach (Range next in new TransactionRanges(transactions, size))
+        {
+            if (KeyOf(transactions[next]) == awaited)
+                break;
             count++;
+        }
         if (count == 0)
             _awaited = null;
         return count;

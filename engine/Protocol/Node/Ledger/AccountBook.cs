@@ -1,4 +1,5 @@
 using System.Runtime.InteropServices;
+using Aurigraph.Node.Calls;
 using Aurigraph.Node.Transactions;
 
 namespace Aurigraph.Node.Ledger;
@@ -7,7 +8,7 @@ namespace Aurigraph.Node.Ledger;
 /// transfer that its payer cannot afford, or that refers to an unknown account, has no effect. Keeps a hash over all balances up to date,
 /// and tracks changes since the last checkpoint by page. Also holds the nonces of payers, if they are ordered. Not
 /// thread-safe, except for <see cref="Freeze"/>.</summary>
-public sealed class AccountBook
+public sealed class AccountBook : IBalanceAccess
 {
     /// <summary>Number of balances in a page.</summary>
     public const int PageSize = 512;
@@ -50,10 +51,17 @@ public sealed class AccountBook
         }
     }
 
-    /// <summary>Whether the sum of all balances is the initial one.</summary>
-    public bool IsConserved => Total == (Int128)Settings.InitialBalance * Settings.Count;
+    /// <summary>Whether the sum of all balances is the initial one, or need not be.</summary>
+    public bool IsConserved => !Settings.KeepsTotal || Total == (Int128)Settings.InitialBalance * Settings.Count;
 
     private Span<long> Balances => _words.Current[..(int)Settings.Count];
+
+    /// <inheritdoc/>
+    long IBalanceAccess.this[int account]
+    {
+        get => _words[account];
+        set => Set(account, value);
+    }
 
     /// <summary>Returns the balance of an account.</summary>
     /// <param name="account">The account number, from 0.</param>
@@ -105,7 +113,7 @@ public sealed class AccountBook
         words.CopyTo(target);
     }
 
-    /// <summary>Applies concatenated transactions.</summary>
+    /// <summary>Applies concatenated plain transfers.</summary>
     /// <param name="content">The bytes of the transactions.</param>
     /// <param name="size">Size of one transaction in bytes.</param>
     /// <param name="failed">Receives the positions of those that had no effect.</param>

@@ -8,7 +8,13 @@ public sealed record AccountSettings(long Count, long InitialBalance)
     /// <summary>Whether each account has a <see cref="NonceWindow"/>. Must be the same on all nodes, from the first entry on.</summary>
     public bool HasNonces { get; init; }
 
+    /// <summary>Whether the application keeps the sum of all balances, so that a wrong sum shows damage or a bug.</summary>
+    public bool KeepsTotal { get; init; } = true;
+
     /// <summary>How many numbers of eight bytes all accounts have in a snapshot or a whole checkpoint: first all balances, then the
     /// highest nonce and the marks of each window.</summary>
     public long Words => HasNonces ? 3 * Count : Count;
+
+    /// <summary>Whether stored accounts are these. A store does not record <see cref="KeepsTotal"/>.</summary>
+    public bool Matches(AccountSettings stored) => this == stored with { KeepsTotal = KeepsTotal };
 }

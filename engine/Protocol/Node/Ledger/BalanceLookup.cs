@@ -1,3 +1,4 @@
+using Aurigraph.Applications;
 using Aurigraph.Node.Transactions;
 
 namespace Aurigraph.Node.Ledger;
@@ -18,7 +19,7 @@ internal sealed class BalanceLookup(long serial, long[] accounts)
 
     /// <summary>Returns the existing accounts that transactions refer to, in ascending order and without duplicates.</summary>
     /// <param name="batches">The concatenated transactions of each batch.</param>
-    /// <param name="size">Size of one transaction in bytes.</param>
+    /// <param name="size">Size of a plain transfer in bytes.</param>
     /// <param name="settings">Defines which accounts exist.</param>
     /// <param name="isHeld">Returns whether the ledger holds an account in memory; such accounts are left out.</param>
     public static long[] AccountsIn(List<ReadOnlyMemory<byte>> batches, int size, AccountSettings settings, Func<long, bool> isHeld)
@@ -27,12 +28,18 @@ internal sealed class BalanceLookup(long serial, long[] accounts)
         int count = 0;
         foreach (ReadOnlyMemory<byte> content in batches)
         {
+            bool hasCalls = false;
             var transfers = new TransferReader(content.Span, size);
             while (transfers.TryRead(out Transfer transfer))
             {
+                hasCalls |= Call.IsMarked(transfer);
+                if (Call.IsMarked(transfer))
+                    continue;
                 Name(transfer.From);
                 Name(transfer.To);
             }
+            if (hasCalls)
+                NameCalls(content.Span);
         }
         Array.Sort(named, 0, count);
         int distinct = 0;
@@ -43,10 +50,26 @@ internal sealed class BalanceLookup(long serial, long[] accounts)
         }
         return named[..distinct];
 
+        void NameCalls(ReadOnlySpan<byte> content)
+        {
+            foreach (Range range in new TransactionRanges(content, size))
+            {
+                if (!Call.TryRead(content[range], settings.Count, out Transaction call))
+                    continue;
+                foreach (int account in call.Writes)
+                    Name(account);
+                foreach (int account in call.Reads)
+                    Name(account);
+            }
+        }
+
         void Name(long account)
         {
-            if ((ulong)account < (ulong)settings.Count && !isHeld(account))
-                named[count++] = account;
+            if ((ulong)account >= (ulong)settings.Count || isHeld(account))
+                return;
+            if (count == named.Length)
+                Array.Resize(ref named, (2 * count) + 1);
+            named[count++] = account;
         }
     }
 }

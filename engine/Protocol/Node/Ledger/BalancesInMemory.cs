@@ -28,7 +28,13 @@ internal sealed class BalancesInMemory(NodeId self, AccountBook accounts, IState
     public bool Fetch(ReadOnlySpan<BacklogEntry> entries, LookupGroup group) => true;
 
     /// <inheritdoc/>
-    public void Apply(Execution execution) => accounts.Apply(execution.Content.Span, transactionSize, execution.Failed);
+    public void Apply(Execution execution)
+    {
+        if (execution.Executor is { } executor)
+            executor.Run(execution, accounts);
+        else
+            accounts.Apply(execution.Content.Span, transactionSize, execution.Failed);
+    }
 
     /// <inheritdoc/>
     public void Read(ReadAccount request, LogIndex applied)

@@ -51,7 +51,10 @@ internal sealed class BalancesOnDisk(NodeSettings settings, IBalanceStore store,
         if (_taken != lookup.Serial)
             _working.Take(lookup);
         _taken = lookup.Serial;
-        _working.Apply(execution.Content.Span, _size, execution.Failed);
+        if (execution.Executor is { } executor)
+            executor.Run(execution, _working);
+        else
+            _working.Apply(execution.Content.Span, _size, execution.Failed);
     }
 
     /// <inheritdoc/>
@@ -80,7 +83,7 @@ internal sealed class BalancesOnDisk(NodeSettings settings, IBalanceStore store,
     public void Checkpoint(LedgerState state, long bytes)
     {
         Settle();
-        if (_working.SumChange != 0)
+        if (_working.SumChange != 0 && settings.Accounts!.KeepsTotal)
             throw new InvariantException(settings.Self,
                 $"transfers did not conserve money: up to entry {state.Applied}, the sum of balances changed by {_working.SumChange}");
         BalanceChanges changes = _working.TakeChanges();

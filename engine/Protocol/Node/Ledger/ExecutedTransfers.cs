@@ -51,8 +51,9 @@ internal sealed class ExecutedTransfers(int capacity, AccountSettings accounts)
         if (Find(sought) is not { } found)
             return EarlierTransfer.Unknown;
         // An entry has the whole payee only if that is an account, as it is in every transfer that was applied or uncovered.
+        // The amount of a call is a digest of its content.
         bool wasValid = found.Outcome is TransferOutcome.Applied or TransferOutcome.Uncovered;
-        if (!found.PaysLike(sought) || wasValid != skipped.IsWithin(accounts))
+        if (!found.PaysLike(sought) || (wasValid != skipped.IsWithin(accounts) && !Call.IsMarked(skipped)))
             return accounts.HasNonces ? EarlierTransfer.Other : EarlierTransfer.Unknown;
         return found.Outcome switch
         {

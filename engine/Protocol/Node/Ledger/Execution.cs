@@ -1,3 +1,5 @@
+using System.Buffers;
+using Aurigraph.Node.Calls;
 using Aurigraph.Node.Transactions;
 using Aurigraph.Ordering.Batches;
 
@@ -5,13 +7,13 @@ namespace Aurigraph.Node.Ledger;
 
 /// <summary>The execution of a batch, without transactions that were already executed.</summary>
 /// <param name="body">The batch.</param>
-/// <param name="size">Size of one transaction in bytes.</param>
+/// <param name="size">Size of a plain transfer in bytes.</param>
 internal sealed class Execution(BatchBody body, int size)
 {
     /// <summary>The batch as it is in the log, with all transactions.</summary>
     public BatchBody Body { get; } = body;
 
-    /// <summary>Size of one transaction in bytes.</summary>
+    /// <summary>Size of a plain transfer in bytes.</summary>
     public int Size { get; } = size;
 
     /// <summary>The transactions to execute, concatenated; empty if they are not materialised.</summary>
@@ -26,6 +28,16 @@ internal sealed class Execution(BatchBody body, int size)
     /// <summary>The positions in <see cref="Content"/> of those that had no effect, in ascending order.</summary>
     public List<int> Failed { get; } = [];
 
+    /// <summary>Executes the batch through the application. Null for a batch of plain transfers: the balances apply those directly,
+    /// which is faster and gives the same result.</summary>
+    public CallExecutor? Executor { get; init; }
+
+    /// <summary>With an executor, the outcome of each transaction in <see cref="Content"/>, in place of <see cref="Failed"/>.</summary>
+    public TransferOutcome[] Outcomes { get; set; } = [];
+
+    /// <summary>With the user's own application, the <see cref="ExecutionLane.Effect"/> of each of them; otherwise empty.</summary>
+    public ulong[] Effects { get; set; } = [];
+
     /// <summary>The result of each transaction in <see cref="Body"/>; empty unless this node has admitted them.</summary>
     public TransferResult[] Results { get; set; } = [];
 
@@ -35,15 +47,23 @@ internal sealed class Execution(BatchBody body, int size)
     /// <summary>The code of the deployments in <see cref="Content"/>, in order; empty before <see cref="FindDeployments"/>.</summary>
     public ReadOnlyMemory<byte>[] Deployed { get; private set; } = [];
 
+    /// <summary>Takes what the executor found for the transaction at a position in <see cref="Content"/>.</summary>
+    public void Note(int position, TransferOutcome outcome, ulong effect)
+    {
+        Outcomes[position] = outcome;
+        if (Effects.Length > 0)
+            Effects[position] = effect;
+    }
+
     /// <summary>Finds the deployments among the transactions that are not left out.</summary>
     public void FindDeployments()
     {
         List<ReadOnlyMemory<byte>>? found = null;
         ReadOnlySpan<byte> all = Content.Span;
-        for (int at = 0; Size > Transfer.MinSize && at + Size <= all.Length; at += Size)
+        foreach (Range range in new TransactionRanges(all, Size))
         {
-            if (ContractDeployment.IsMarked(all[at..]) && ContractDeployment.CodeOf(all.Slice(at, Size)).Length is > 0 and var length)
-                (found ??= []).Add(Content.Slice(at + Transfer.MinSize, length));
+            if (ContractDeployment.IsMarked(all[range]) && ContractDeployment.CodeOf(all[range]) is { IsEmpty: false } code)
+                (found ??= []).Add(code.ToArray());
         }
         Deployed = found?.ToArray() ?? [];
     }
@@ -54,7 +74,7 @@ internal sealed class Execution(BatchBody body, int size)
     /// <summary>Leaves out transactions whose nonce is not new for their payer, and marks the nonces of the others as used.</summary>
     public void SkipUsedNonces(AccountBook accounts)
     {
-        var statuses = new NonceStatus[Content.Length / Size];
+        var statuses = new NonceStatus[Body.Reference.Count];
         var transfers = new TransferReader(Content.Span, Size);
         for (int i = 0; transfers.TryRead(out Transfer transfer); i++)
         {
@@ -69,25 +89,28 @@ internal sealed class Execution(BatchBody body, int size)
     private void Skip(RecentTransfers? recent, NonceStatus[]? statuses)
     {
         ReadOnlySpan<byte> all = Body.Payload.Content.Span;
-        byte[]? kept = null;
-        int length = 0;
         var transfers = new TransferReader(all, Size);
-        for (int at = 0; transfers.TryRead(out Transfer transfer); at += Size)
+        for (int i = 0; transfers.TryRead(out Transfer transfer); i++)
         {
-            bool isNew = recent?.TryAdd(transfer) ?? statuses![at / Size] == NonceStatus.New;
-            if (!isNew && kept is null)
-            {
-                kept = all.ToArray();
-                length = at;
-            }
+            bool isNew = recent?.TryAdd(transfer) ?? statuses![i] == NonceStatus.New;
             if (!isNew)
-                Skipped.Add(at / Size);
-            if (!isNew || kept is null)
-                continue;
-            all.Slice(at, Size).CopyTo(kept.AsSpan(length));
-            length += Size;
+                Skipped.Add(i);
         }
-        if (kept is not null)
-            Content = kept.AsMemory(0, length);
+        if (Skipped.Count > 0)
+            Content = WithoutSkipped(all);
+    }
+
+    private ReadOnlyMemory<byte> WithoutSkipped(ReadOnlySpan<byte> all)
+    {
+        ArrayBufferWriter<byte> kept = new(all.Length);
+        (int position, int skipped) = (0, 0);
+        foreach (Range range in new TransactionRanges(all, Size))
+        {
+            if (skipped < Skipped.Count && Skipped[skipped] == position++)
+                skipped++;
+            else
+                kept.Write(all[range]);
+        }
+        return kept.WrittenMemory;
     }
 }

@@ -1,7 +1,9 @@
 using Akka.Actor;
+using Aurigraph.Node.Calls;
 using Aurigraph.Node.Events;
 using Aurigraph.Node.Operations;
 using Aurigraph.Node.Ports;
+using Aurigraph.Node.Transactions;
 using Aurigraph.Node.Wire;
 using Aurigraph.Ordering.Batches;
 using Aurigraph.Units;
@@ -28,6 +30,9 @@ internal sealed class LedgerApplier(NodeSettings settings, NodePorts ports, IAct
 
     // Only on a node that admits transactions. A snapshot replaces it, because an overtaken job may still use it.
     private OutcomeFinder? _outcomes;
+
+    // Null until a batch has calls. A snapshot drops it for the same reason.
+    private CallExecutor? _executor;
 
     // The first entry of the backlog while it waits for its body or its job; otherwise zero. A completion for another index was overtaken
     // by a snapshot.
@@ -197,6 +202,7 @@ internal sealed class LedgerApplier(NodeSettings settings, NodePorts ports, IAct
         {
             Batch = execution.Body.Reference.Id,
             Results = execution.Results,
+            Effects = execution.Effects,
             Contracts = execution.Deployed.Length == 0 ? null : _book.Contracts,
         });
     }
@@ -239,7 +245,7 @@ internal sealed class LedgerApplier(NodeSettings settings, NodePorts ports, IAct
         {
             BatchReference batch = body.Reference;
             if (!ports.Compute.IsShort(ComputeKind.Apply, items + batch.Count, bytes + batch.Bytes) || WorkOf(next.Entry).Count == 0
-                || _checkpoints.IsBufferFull(StateBytesOf(next.Entry)) || !Backlog.LookAhead())
+                || HasCalls(body) || _checkpoints.IsBufferFull(StateBytesOf(next.Entry)) || !Backlog.LookAhead())
                 break;
             (items, bytes) = (items + batch.Count, bytes + batch.Bytes);
             SetStalled(false);
@@ -266,7 +272,7 @@ internal sealed class LedgerApplier(NodeSettings settings, NodePorts ports, IAct
 
     private void ExecuteNow(LogIndex index, BatchBody body)
     {
-        if (Prepare(body) is not { } execution)
+        if (Prepare(body, hasCalls: false) is not { } execution)
             return;
         if (_balances is not null)
             ApplyTo(_balances, _outcomes, execution);
@@ -277,11 +283,13 @@ internal sealed class LedgerApplier(NodeSettings settings, NodePorts ports, IAct
     private void Execute(LogEntry entry, ComputeJob job)
     {
         _applying = entry.Index;
-        Execution? execution = entry.Payload is BatchPayload { Body: { } body } ? Prepare(body) : null;
+        if (entry.Payload is BatchPayload { Body: { } body })
+            job = job with { Batch = body, HasCalls = HasCalls(body) };
+        Execution? execution = job.Batch is null ? null : Prepare(job.Batch, job.HasCalls);
         if (_balances is not null && execution is not null)
         {
             _computing = true;
-            job = job with { Parallelism = 1, Work = Applying(_balances, _outcomes, execution) };
+            job = job with { Work = Applying(_balances, _outcomes, execution) };
         }
         ports.Compute.Run(job, owner, new BatchApplied(entry.Index, execution));
     }
@@ -290,12 +298,19 @@ internal sealed class LedgerApplier(NodeSettings settings, NodePorts ports, IAct
     private static Action<int, int> Applying(ILedgerBalances balances, OutcomeFinder? outcomes, Execution execution) =>
         (_, _) => ApplyTo(balances, outcomes, execution);
 
+    /// <summary>With the user's own application, even a plain transfer must reach the executor, which fails it.</summary>
+    private bool HasCalls(BatchBody body) => settings.Application is not null || body.Reference.CallKinds.Count > 0
+        || Call.IsIn(body.Payload.Content.Span, (int)settings.Origin.TransactionBytes);
+
     /// <summary>Returns null if there are neither transactions with content nor balances.</summary>
-    private Execution? Prepare(BatchBody body)
+    private Execution? Prepare(BatchBody body, bool hasCalls)
     {
         if (!body.IsMaterialised && _balances is null)
             return null;
-        var execution = new Execution(body, (int)settings.Origin.TransactionBytes);
+        var execution = new Execution(body, (int)settings.Origin.TransactionBytes)
+        {
+            Executor = hasCalls ? _executor ??= new CallExecutor(settings, ports.Compute) : null,
+        };
         // Ordered nonces take the place of the book's memory of recent transfers.
         if (settings.Accounts is not { HasNonces: true })
             _book.Prepare(execution);
@@ -423,7 +438,7 @@ internal sealed class LedgerApplier(NodeSettings settings, NodePorts ports, IAct
         _applying = LogIndex.Zero;
         Backlog.ForgetLookups();
         _computing = false;
-        _outcomes = NewOutcomes();
+        (_outcomes, _executor) = (NewOutcomes(), null);
         while (_accountReads.TryDequeue(out ReadAccount? request))
             request.Answer(null);
         List<LogEntry> dropped = [];

@@ -18,7 +18,7 @@ internal sealed class OutcomeFinder(NodeId self, AccountSettings accounts, int k
     {
         bool isOwn = execution.Body.Reference.Id.Origin == self;
         ReadOnlySpan<byte> content = execution.Body.Payload.Content.Span;
-        TransferResult[] results = isOwn ? new TransferResult[content.Length / execution.Size] : [];
+        TransferResult[] results = isOwn ? new TransferResult[execution.Body.Reference.Count] : [];
         var transfers = new TransferReader(content, execution.Size);
         (int skipped, int failed) = (0, 0);
         for (int i = 0; transfers.TryRead(out Transfer transfer); i++)
@@ -29,7 +29,8 @@ internal sealed class OutcomeFinder(NodeId self, AccountSettings accounts, int k
                     results[i] = new TransferResult(WhySkipped(execution, i), _executed.Before(transfer));
                 continue;
             }
-            TransferOutcome outcome = TakesNext(execution.Failed, ref failed, i - skipped) ? WhyFailed(transfer) : TransferOutcome.Applied;
+            TransferOutcome outcome = execution.Executor is not null ? execution.Outcomes[i - skipped]
+                : TakesNext(execution.Failed, ref failed, i - skipped) ? WhyFailed(transfer) : TransferOutcome.Applied;
             _executed.Add(transfer, outcome);
             if (isOwn)
                 results[i] = new TransferResult(outcome);

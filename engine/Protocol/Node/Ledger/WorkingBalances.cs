@@ -1,4 +1,5 @@
 using System.Runtime.InteropServices;
+using Aurigraph.Node.Calls;
 using Aurigraph.Node.Transactions;
 
 namespace Aurigraph.Node.Ledger;
@@ -9,7 +10,7 @@ namespace Aurigraph.Node.Ledger;
 /// <para>A changed balance stays in memory until its checkpoint is durable and all look-ups started before then are used. Such a look-up
 /// may have read the store before the checkpoint reached it. Balances in memory take precedence over looked-up ones.</para>
 /// </summary>
-internal sealed class WorkingBalances(AccountSettings settings, ulong hash)
+internal sealed class WorkingBalances(AccountSettings settings, ulong hash) : IBalanceAccess
 {
     private readonly Dictionary<long, CachedBalance> _balances = [];
     private readonly Queue<DurableCheckpoint> _written = new();
@@ -25,8 +26,15 @@ internal sealed class WorkingBalances(AccountSettings settings, ulong hash)
     /// <summary>Number of accounts in memory.</summary>
     public int Count => _balances.Count;
 
-    /// <summary>Change of the sum of all balances. Always 0 unless there is a bug.</summary>
+    /// <summary>Change of the sum of all balances. Transfers keep it at 0.</summary>
     public Int128 SumChange => _sumChange;
+
+    /// <inheritdoc/>
+    public long this[int account]
+    {
+        get => _balances[account].Balance;
+        set => Set(ref CollectionsMarshal.GetValueRefOrNullRef(_balances, account), account, value);
+    }
 
     /// <summary>Whether an account needs no look-up: it has changed, and stays in memory until any look-up started now is used.</summary>
     public bool Holds(long account) => _balances.TryGetValue(account, out CachedBalance held) && held.ChangedIn > _durable;
@@ -129,7 +137,7 @@ internal sealed class WorkingBalances(AccountSettings settings, ulong hash)
     private void Set(ref CachedBalance held, long account, long balance)
     {
         Hash = Hash - BalanceHash.Of(settings, account, held.Balance) + BalanceHash.Of(settings, account, balance);
-        _sumChange += balance - held.Balance;
+        _sumChange += (Int128)balance - held.Balance;
         if (held.ChangedIn != _checkpoint)
             _changed.Add(account);
         held = new CachedBalance(balance, _checkpoint);

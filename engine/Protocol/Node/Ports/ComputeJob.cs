@@ -1,3 +1,5 @@
+using Aurigraph.Ordering.Batches;
+
 namespace Aurigraph.Node.Ports;
 
 /// <summary>CPU work that is too long for a message handler.</summary>
@@ -15,6 +17,16 @@ public readonly record struct ComputeJob(ComputeKind Kind, long Items, long Byte
     /// <summary>Whether it serves transactions that are not admitted yet. Under overload, seconds of such work wait, so it has threads of
     /// its own.</summary>
     public bool IsAdmission { get; init; }
+
+    /// <summary>The batch that it applies; null for other work. Such work has one part, which takes further threads as it needs
+    /// them.</summary>
+    public BatchBody? Batch { get; init; }
+
+    /// <summary>Whether that batch has calls. They may take any time, so the job is never short.</summary>
+    public bool HasCalls { get; init; }
+
+    /// <summary>The most parts that the work may be split into; at least 1.</summary>
+    public int PartsMax => Kind == ComputeKind.Apply ? 1 : (int)Math.Clamp(Items, 1, Parallelism);
 }
 
 /// <summary>The kind of a compute job.</summary>

@@ -1,4 +1,5 @@
 using Akka.Actor;
+using Aurigraph.Units;
 
 namespace Aurigraph.Node.Ports;
 
@@ -18,6 +19,22 @@ public interface IComputePort
 
     /// <summary>Reports short work that a handler has done itself. A modelled CPU charges for it; a real one has spent the time.</summary>
     void Charge(in ComputeJob job)
+    {
+    }
+
+    /// <summary>Executes all transactions of a batch before it returns. Only for the work of a job.</summary>
+    void RunInParallel(IParallelBatch batch)
+    {
+        while (!batch.IsDone)
+        {
+            batch.Begin(0);
+            batch.Execute(0);
+            batch.Finish(0);
+        }
+    }
+
+    /// <summary>Keeps the calling thread busy for a CPU time, in place of a contract. A modelled CPU has charged the job for it.</summary>
+    void Spend(Duration cpu)
     {
     }
 }

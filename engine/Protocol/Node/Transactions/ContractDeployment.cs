@@ -1,11 +1,13 @@
 using System.Buffers.Binary;
+using Aurigraph.Applications;
+using Aurigraph.Applications.Mixes;
 using Aurigraph.Ordering.Batches;
 
 namespace Aurigraph.Node.Transactions;
 
 /// <summary>The encoding of a transaction that stores code. It begins like a <see cref="Transfer"/>: the deployer is the payer; the
 /// payee is the length of the code in three bytes, and a mark in five; the amount is the first eight bytes of the code's SHA-256. The code
-/// follows the nonce.</summary>
+/// follows the nonce. Code that does not fit into the size of a transfer is the data of a <see cref="Call"/>.</summary>
 /// <remarks>The mark makes the payee negative. No release has admitted such a transfer from a client, and it moves no money. The amount
 /// makes deployments of different code different transfers, so that the rules for duplicates and nonces hold for them too.</remarks>
 public static class ContractDeployment
@@ -36,10 +38,24 @@ public static class ContractDeployment
         code.CopyTo(bytes[Transfer.MinSize..]);
     }
 
+    /// <summary>Returns a deployment that has the size of its code.</summary>
+    /// <param name="deployer">The account that signs it.</param>
+    /// <param name="nonce">The nonce, as in a transfer of that account.</param>
+    /// <param name="code">From 1 to <see cref="CodeBytesMax"/> bytes.</param>
+    /// <param name="signatureBytes">The room to leave for the signature.</param>
+    public static byte[] AsCall(long deployer, ulong nonce, ReadOnlySpan<byte> code, int signatureBytes)
+    {
+        var call = new Transaction { Kind = Call.DeploymentKind, Signer = (int)deployer, Data = code };
+        byte[] bytes = new byte[CallLimits.SizeOf(call) + signatureBytes];
+        Call.Write(bytes, call, nonce);
+        return bytes;
+    }
+
     /// <summary>Returns whether a transaction has the mark of a deployment.</summary>
     /// <param name="transaction">At least <see cref="Transfer.MinSize"/> bytes.</param>
     public static bool IsMarked(ReadOnlySpan<byte> transaction) =>
-        BinaryPrimitives.ReadInt64LittleEndian(transaction[sizeof(long)..]) >> LengthBits == Mark >> LengthBits;
+        BinaryPrimitives.ReadInt64LittleEndian(transaction[sizeof(long)..]) >> LengthBits == Mark >> LengthBits
+        || (Call.IsMarked(transaction) && Call.KindOf(transaction) == Call.DeploymentKind);
 
     /// <summary>Returns the code of a deployment; empty unless mark, length and digest are all right.</summary>
     /// <param name="transaction">One transaction, of at least <see cref="Transfer.MinSize"/> bytes.</param>
@@ -47,6 +63,8 @@ public static class ContractDeployment
     {
         if (!IsMarked(transaction))
             return [];
+        if (Call.IsMarked(transaction))
+            return Call.TryRead(transaction, int.MaxValue, out Transaction call) && call.Data.Length <= CodeBytesMax ? call.Data : [];
         var head = Transfer.Read(transaction);
         int length = (int)(head.To - Mark);
         if (length > Room(transaction.Length))

@@ -3,9 +3,10 @@ using Aurigraph.Node.Ports;
 namespace Aurigraph.Node.Transactions;
 
 /// <summary>Checks the signatures of concatenated transactions on several threads.</summary>
-internal sealed class SignatureCheck(ReadOnlyMemory<byte> content, int size, ITransactionVerifier verifier)
+internal sealed class SignatureCheck(ReadOnlyMemory<byte> content, int count, int transferBytes, ITransactionVerifier verifier)
 {
-    private readonly bool[] _invalid = new bool[content.Length / size];
+    private readonly Range[] _ranges = new TransactionRanges(content.Span, transferBytes).ToArray();
+    private readonly bool[] _invalid = new bool[count];
 
     /// <summary>Number of transactions.</summary>
     public int Count => _invalid.Length;
@@ -22,6 +23,6 @@ internal sealed class SignatureCheck(ReadOnlyMemory<byte> content, int size, ITr
         int from = (int)((long)Count * part / parts);
         int to = (int)((long)Count * (part + 1) / parts);
         for (int i = from; i < to; i++)
-            _invalid[i] = !verifier.Verify(content.Span.Slice(i * size, size));
+            _invalid[i] = i >= _ranges.Length || !verifier.Verify(content.Span[_ranges[i]]);
     }
 }

@@ -6,7 +6,7 @@ namespace Aurigraph.Node.Transactions;
 /// <summary>Reads the transfers of concatenated transactions in order. Each lies in another cache line, so it reads several ahead: the
 /// processor then waits for all of them at once.</summary>
 /// <param name="content">The transactions. An incomplete one at the end is ignored.</param>
-/// <param name="size">Size of one transaction in bytes; at least <see cref="Transfer.MinSize"/>.</param>
+/// <param name="size">Size of a plain transfer in bytes; at least <see cref="Transfer.MinSize"/>.</param>
 internal ref struct TransferReader(ReadOnlySpan<byte> content, int size)
 {
     private const int Ahead = 32;
@@ -33,8 +33,11 @@ internal ref struct TransferReader(ReadOnlySpan<byte> content, int size)
     {
         ReadOnlySpan<byte> rest = _rest;
         int count = 0;
-        for (; count < Ahead && rest.Length >= size; rest = rest[size..])
+        while (count < Ahead && Call.LengthOfFirst(rest, size) is > 0 and int length)
+        {
             _block[count++] = Transfer.Read(rest);
+            rest = rest[length..];
+        }
         _rest = rest;
         (_next, _count) = (0, count);
         return count > 0;

@@ -42,6 +42,10 @@ public sealed class BatchReference
     /// <summary>Size of the body in bytes, including signatures.</summary>
     public long Bytes { get; }
 
+    /// <summary>For a batch with calls that is not materialised, the kind of each call; otherwise empty. It stands for the body in a
+    /// simulation, and is never sent or stored.</summary>
+    public IReadOnlyList<byte> CallKinds { get; init; } = [];
+
     /// <summary>A hash of the ID and digest, the same in every process.</summary>
     public ulong TraceHash { get; }
 

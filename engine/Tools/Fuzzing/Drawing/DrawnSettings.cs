@@ -58,7 +58,7 @@ internal sealed class DrawnSettings(Swarm swarm, Outline outline)
             swarm.Always("simulation.segmentSize", "1KB", "2KB", "8KB", "8KB", "30KB", "200KB");
         swarm.Always("simulation.irregular", 0, 0.1, 0.3, 0.6);
         if (outline.StartsOlder)
-            swarm.Always("live.protocolVersion", ProtocolVersions.Oldest, ProtocolVersions.Newest - 1);
+            swarm.Always("live.protocolVersion", ProtocolVersions.Oldest, ProtocolVersions.WithNotices, ProtocolVersions.Newest - 1);
         if (swarm.Chance("has retention", 0.7))
             swarm.Always("storage.retention", "200ms", "1s", "30d");
         // A crash can meet a start only if that takes time.

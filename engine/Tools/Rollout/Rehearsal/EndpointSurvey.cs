@@ -87,22 +87,24 @@ public sealed class EndpointSurvey(ExperimentDefinition experiment)
     {
         using AccountKeys? keys = experiment.Crypto.Scheme == SignatureScheme.None
             ? null : new AccountKeys(experiment.Crypto.Scheme, experiment.Seed);
+        Task UntilVersionAsync(int version) => UntilAsync(() => GetAsync(client, addresses, Admitting, Info, cancellation),
+            a => a.Status == 200 && (int?)JsonNode.Parse(a.Text)!["protocol"]?["stateVersion"] >= version, cancellation);
         var source = new TransferSource(experiment, keys, Driver);
+        if (experiment.Workload.Mix is not null)
+            await UntilVersionAsync(ProtocolVersions.WithCalls);
         await SubmitAsync(client, addresses, source.Next(1), "transfer", 202, cancellation);
         int size = (int)experiment.Workload.TransactionSize.Bytes;
         byte[] code = Code[..Math.Min(Code.Length, ContractDeployment.Room(size))].ToArray();
         if (code.Length == 0)
             return; // Transactions of this size have no room for code.
-        byte[] deployment = source.Next(1);
-        var head = Transfer.Read(deployment);
+        byte[] deployment = new byte[source.Size];
+        var head = Transfer.Read(source.Next(1));
         ContractDeployment.Write(deployment.AsSpan(0, size), head.From, head.Nonce, code);
         keys?.Sign(head.From, deployment);
         bool isHeld = experiment.Live.ProtocolVersion < ProtocolVersions.WithContracts;
         // Nodes agree on their version a moment after they have all started. If they do not, the deployment is refused and counts as wrong.
         if (!isHeld)
-            await UntilAsync(() => GetAsync(client, addresses, Admitting, Info, cancellation),
-                a => a.Status == 200 && (int?)JsonNode.Parse(a.Text)!["protocol"]?["stateVersion"] >= ProtocolVersions.WithContracts,
-                cancellation);
+            await UntilVersionAsync(ProtocolVersions.WithContracts);
         await SubmitAsync(client, addresses, deployment, "deployment of a contract", isHeld ? 503 : 202, cancellation);
         if (isHeld)
             return;

@@ -4,6 +4,7 @@ using Aurigraph.Storage.Audits;
 using Aurigraph.Testbed.Hosts;
 using Aurigraph.Testbed.Processes;
 using Aurigraph.Units;
+using Aurigraph.Worlds;
 using Aurigraph.Worlds.Recording;
 
 namespace Aurigraph.Testbed.Audits;
@@ -112,9 +113,10 @@ internal sealed class LogAudit(ExperimentDefinition experiment, ProcessGroup<IRu
 
     /// <summary>Checks that the balances on each disk add up and match the state of their node, and that they are the same on nodes that
     /// have applied the same entries.</summary>
-    private static IEnumerable<string> BalanceErrors(IEnumerable<DiskSurvey> disks)
+    private IEnumerable<string> BalanceErrors(IEnumerable<DiskSurvey> disks)
     {
-        (NodeId Node, BalanceAudit Found)[] audits = [.. disks.Where(d => d.Balances is not null).Select(d => (d.Node, d.Balances!))];
+        (NodeId Node, BalanceAudit Found)[] audits = [.. disks.Where(d => d.Balances is not null)
+            .Select(d => (d.Node, d.Balances! with { Accounts = LedgerSetup.AccountsOf(experiment) }))];
         foreach ((NodeId node, BalanceAudit found) in audits.Where(a => a.Found.Error is not null))
             yield return $"conservation: on the disk of {node} {found.Error}";
         foreach (IGrouping<LogIndex, (NodeId Node, BalanceAudit Found)> same in audits.GroupBy(a => a.Found.Applied))

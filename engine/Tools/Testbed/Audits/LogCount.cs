@@ -48,9 +48,9 @@ public sealed record LogCount(IReadOnlyList<(BatchId Id, int Count)> Batches, lo
             if (entry.Body is not { } body || IsRepetition(applied, body.Reference.Id))
                 continue;
             ReadOnlySpan<byte> content = body.Payload.Content.Span;
-            for (int at = 0; at + size <= content.Length; at += size)
+            foreach (Range range in new TransactionRanges(content, size))
             {
-                var transfer = Transfer.Read(content[at..]);
+                var transfer = Transfer.Read(content[range]);
                 if (windows is null ? recent.TryAdd(transfer) : TryUse(windows, transfer))
                     repeated += seen.Add(windows is null ? transfer.Nonce : PayerLane.SerialOf(transfer.Nonce)) ? 0 : 1;
             }

@@ -27,26 +27,29 @@ internal sealed class TransferSum(
     private readonly HashSet<ulong> _unanswered = [];
 
     /// <summary>Returns the <see cref="BalanceHash"/> that the balances must have. Null if the sum cannot tell: the committed transfers
-    /// are not all known, or a payer may have run out of money, so that their order matters.</summary>
+    /// are not all known, or their order matters, as it does if a payer may have run out of money, and in the user's own
+    /// application.</summary>
     /// <param name="committed">The number of committed transactions.</param>
     /// <param name="upTo">The last committed entry.</param>
     /// <param name="folders">Data folders of stopped nodes with committed entries: a validator's, then those with archives.</param>
     public ulong? BalancesHash(long committed, LogIndex upTo, IEnumerable<string> folders)
     {
+        if (experiment.Application is not null)
+            return null;
         long unanswered = committed - acknowledged.Sum(r => r.Count);
         foreach (string folder in folders.TakeWhile(_ => _unanswered.Count < unanswered))
             FindUnanswered(folder, upTo);
         if (_unanswered.Count != unanswered)
             return null;
         Dictionary<long, (long Paid, long Got)> flows = [];
-        long added = 0;
+        (long added, ulong? last) = (0, null);
         foreach ((ulong serial, Transfer transfer) in sources.SelectMany(s => s.Again()))
         {
             if (!IsAcknowledged(serial) && !_unanswered.Contains(serial))
                 continue;
             CollectionsMarshal.GetValueRefOrAddDefault(flows, transfer.From, out _).Paid += transfer.Amount;
             CollectionsMarshal.GetValueRefOrAddDefault(flows, transfer.To, out _).Got += transfer.Amount;
-            added++;
+            (added, last) = (serial == last ? added : added + 1, serial);
         }
         AccountSettings accounts = LedgerSetup.AccountsOf(experiment);
         if (added != committed || flows.Values.Any(f => f.Paid > accounts.InitialBalance))
@@ -66,9 +69,9 @@ internal sealed class TransferSum(
         {
             if (entry.Body is not { } body || entry.Entry.Index > upTo)
                 continue;
-            for (ReadOnlySpan<byte> rest = body.Payload.Content.Span; rest.Length >= size; rest = rest[size..])
+            foreach (Range range in new TransactionRanges(body.Payload.Content.Span, size))
             {
-                ulong nonce = Transfer.Read(rest).Nonce;
+                ulong nonce = Transfer.Read(body.Payload.Content.Span[range]).Nonce;
                 ulong serial = isOrdered ? PayerLane.SerialOf(nonce) : nonce;
                 if (!IsAcknowledged(serial))
                     _unanswered.Add(serial);

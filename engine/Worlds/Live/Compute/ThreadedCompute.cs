@@ -2,6 +2,7 @@ using Akka.Actor;
 using Aurigraph.Experiment;
 using Aurigraph.Live.Threads;
 using Aurigraph.Node.Ports;
+using Aurigraph.Units;
 
 namespace Aurigraph.Live.Compute;
 
@@ -34,18 +35,24 @@ public sealed class ThreadedCompute : IComputePort, IDisposable
             replyTo.Tell(completion);
             return;
         }
-        if (IsShort(job.Kind, job.Items, job.Bytes))
+        if (!job.HasCalls && IsShort(job.Kind, job.Items, job.Bytes))
         {
             work(0, 1);
             replyTo.Tell(completion);
             return;
         }
-        int parts = (int)Math.Clamp(Math.Min(job.Parallelism, job.Items), 1, _threads);
+        int parts = Math.Min(job.PartsMax, _threads);
         var shared = new Job(work, parts, replyTo, completion);
         if (job.IsAdmission && Interlocked.Exchange(ref _hasAdmissionThreads, 1) == 0)
             StartThreads(_admissionParts, "compute in");
         (job.IsAdmission ? _admissionParts : _parts).Add([.. Enumerable.Range(0, parts).Select(number => new Part(shared, number))]);
     }
+
+    /// <inheritdoc/>
+    public void RunInParallel(IParallelBatch batch) => new ParallelRun(batch, Math.Min(batch.Lanes, _threads), RunUnawaited).Run();
+
+    /// <inheritdoc/>
+    public void Spend(Duration cpu) => BusyThread.Spend(cpu);
 
     /// <inheritdoc/>
     public void Dispose()
@@ -57,6 +64,8 @@ public sealed class ThreadedCompute : IComputePort, IDisposable
     /// <summary>Whether a job runs on the calling thread.</summary>
     public bool IsShort(ComputeKind kind, long items, long bytes) =>
         kind != ComputeKind.VerifySignatures && NodeCosts.IsShortJob(kind == ComputeKind.Apply, items, bytes);
+
+    private void RunUnawaited(Action work) => _parts.Add([new Part(new Job((_, _) => work(), parts: 1, ActorRefs.Nobody, work), 0)]);
 
     private void StartThreads(WorkQueue<Part> parts, string name)
     {

@@ -181,7 +181,7 @@ internal sealed class ExportDatabase(NpgsqlConnection connection, Service servic
                 await copy.StartRowAsync(stop);
                 await copy.WriteAsync(batch.Index, NpgsqlDbType.Bigint, stop);
                 await copy.WriteAsync(i, NpgsqlDbType.Integer, stop);
-                await copy.WriteAsync(SHA256.HashData(batch.TransactionAt(i))[..IdBytes], NpgsqlDbType.Bytea, stop);
+                await copy.WriteAsync(SHA256.HashData(batch.TransactionAt(i).Span)[..IdBytes], NpgsqlDbType.Bytea, stop);
                 await copy.WriteAsync(transfer.From, NpgsqlDbType.Bigint, stop);
                 await copy.WriteAsync(transfer.To, NpgsqlDbType.Bigint, stop);
                 await copy.WriteAsync(transfer.Amount, NpgsqlDbType.Bigint, stop);

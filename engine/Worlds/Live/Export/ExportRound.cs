@@ -16,17 +16,19 @@ internal sealed record ExportRound(ExportCursor From, ExportCursor To, IReadOnly
 /// <param name="Term">Its term.</param>
 /// <param name="Reference">Its ID, digest and size.</param>
 /// <param name="Body">Its transactions, concatenated.</param>
-/// <param name="TransactionBytes">Size of each, in bytes.</param>
+/// <param name="TransactionBytes">Size of a plain transfer, in bytes.</param>
 internal sealed record ExportedBatch(long Index, long Term, BatchReference Reference, ReadOnlyMemory<byte> Body, int TransactionBytes)
 {
+    private readonly Range[] _ranges = new TransactionRanges(Body.Span, TransactionBytes).ToArray();
+
     /// <summary>The outcome of each transaction, which <see cref="TransferReplay"/> fills in.</summary>
-    public string[] Outcomes { get; } = new string[Body.Length / TransactionBytes];
+    public string[] Outcomes => field ??= new string[_ranges.Length];
 
     /// <summary>The bytes of the transaction at a position, from 0.</summary>
-    public ReadOnlySpan<byte> TransactionAt(int position) => Body.Span.Slice(position * TransactionBytes, TransactionBytes);
+    public ReadOnlyMemory<byte> TransactionAt(int position) => Body[_ranges[position]];
 
     /// <summary>The transfer at a position, from 0.</summary>
-    public Transfer TransferAt(int position) => Transfer.Read(TransactionAt(position));
+    public Transfer TransferAt(int position) => Transfer.Read(TransactionAt(position).Span);
 }
 
 /// <summary>An account as a row of the database.</summary>

@@ -1,4 +1,5 @@
 using System.Diagnostics.CodeAnalysis;
+using Aurigraph.Applications;
 using Aurigraph.Experiment;
 using Aurigraph.Live.Services;
 using Aurigraph.Node.Transactions;
@@ -21,6 +22,7 @@ internal sealed class LedgerExport
 
     private readonly PostgresSettings _settings;
     private readonly Service _service;
+    private readonly IApplication? _application;
     private readonly string? _password;
     private readonly ServiceHealth _health;
     private volatile ArchiveFeed? _archive;
@@ -29,8 +31,9 @@ internal sealed class LedgerExport
 
     /// <summary>Reads the password.</summary>
     /// <exception cref="ServiceException">Its file cannot be used.</exception>
-    public LedgerExport(PostgresSettings settings, ILogger log)
+    public LedgerExport(PostgresSettings settings, ILogger log, IApplication? application = null)
     {
+        _application = application;
         (_settings, _service) = (settings, Service.Of(settings));
         _password = _service.ReadPassword(settings.PasswordFile);
         _health = new ServiceHealth(_service, log);
@@ -87,7 +90,7 @@ internal sealed class LedgerExport
         _cursor = cursor;
         long filled = archive.FilledEntries;
         var walk = new ArchiveWalk(archive.ReadFrom(cursor.Index), lastBatches.ToDictionary(id => id.Origin)) { Expired = archive.Expired };
-        var replay = new TransferReplay(rules.Accounts, remembered);
+        var replay = new TransferReplay(rules.Accounts, remembered, _application);
         do
         {
             if (walk.Take(cursor, stop) is { } round)

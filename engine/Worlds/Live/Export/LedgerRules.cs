@@ -11,9 +11,9 @@ namespace Aurigraph.Live.Export;
 /// <param name="TransactionBytes">Size of a transaction with its signature, in bytes.</param>
 internal sealed record LedgerRules(string Cluster, AccountSettings Accounts, int TransactionBytes)
 {
-    /// <summary>The rules of the live nodes of a scenario.</summary>
-    public static LedgerRules Of(ExperimentDefinition experiment) => new(experiment.Live.Cluster, LedgerSetup.AccountsOf(experiment),
-        (int)experiment.TransferBytes);
+    /// <summary>The rules of the live nodes of a scenario, as far as the database records them.</summary>
+    public static LedgerRules Of(ExperimentDefinition experiment) =>
+        new(experiment.Live.Cluster, LedgerSetup.AccountsOf(experiment) with { KeepsTotal = true }, (int)experiment.TransferBytes);
 
     /// <inheritdoc/>
     public override string ToString() => $"cluster {Cluster}, {Accounts.Count} accounts that begin with {Accounts.InitialBalance}, "

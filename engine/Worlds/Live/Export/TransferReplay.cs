@@ -1,3 +1,7 @@
+using Aurigraph.Applications;
+using Aurigraph.Applications.Mixes;
+using Aurigraph.Live.Intake;
+using Aurigraph.Node.Calls;
 using Aurigraph.Node.Ledger;
 using Aurigraph.Node.Transactions;
 using Aurigraph.Storage.Folders;
@@ -8,19 +12,21 @@ namespace Aurigraph.Live.Export;
 /// database, and only the accounts of one round are in memory. Pure.</summary>
 /// <param name="settings">The accounts.</param>
 /// <param name="remembered">The transfers that the ledger remembers at the cursor, oldest first.</param>
-internal sealed class TransferReplay(AccountSettings settings, IReadOnlyList<Transfer> remembered)
+/// <param name="application">The user's own application; null for the built-in one.</param>
+internal sealed class TransferReplay(AccountSettings settings, IReadOnlyList<Transfer> remembered, IApplication? application = null)
 {
     /// <summary>The outcome of a transfer that the ledger skipped because it remembered an equal one.</summary>
     public const string Repeated = "repeated";
 
     private readonly RecentTransfers _recent = new(remembered);
+    private readonly ExecutionLane _lane = new(application ?? new Payments(), settings);
     private int _remembered = remembered.Count;
 
     /// <summary>The accounts that a round may read or change.</summary>
     public long[] AccountsOf(ExportRound round) => round.To.BalancesHash is null ? [] :
     [
-        .. round.Batches.SelectMany(b => Enumerable.Range(0, b.Outcomes.Length).Select(b.TransferAt))
-            .SelectMany(t => (long[])[t.From, t.To]).Where(Exists).Distinct(),
+        .. round.Batches.SelectMany(b => Enumerable.Range(0, b.Outcomes.Length).Select(b.TransactionAt))
+            .SelectMany(NamedBy).Where(Exists).Distinct(),
     ];
 
     /// <summary>Fills in the outcomes of a round's batches.</summary>
@@ -35,6 +41,7 @@ internal sealed class TransferReplay(AccountSettings settings, IReadOnlyList<Tra
                 Array.Fill(batch.Outcomes, "unknown");
             return round;
         }
+        var rows = new Rows(settings, accounts, hash);
         foreach (ExportedBatch batch in round.Batches)
         {
             // Batches of ledger version 1 execute repeated transfers again: see LedgerBook.Prepare.
@@ -43,11 +50,11 @@ internal sealed class TransferReplay(AccountSettings settings, IReadOnlyList<Tra
             {
                 Transfer transfer = batch.TransferAt(i);
                 batch.Outcomes[i] = (settings.HasNonces ? UseNonce(transfer, accounts) : remembers ? Remember(transfer) : null)
-                    ?? Move(transfer, accounts, ref hash);
+                    ?? OutcomeWords.Of(_lane.Run(batch.TransactionAt(i), rows))!;
             }
             _recent.Commit();
         }
-        return round with { To = round.To with { BalancesHash = hash, Remembered = _remembered } };
+        return round with { To = round.To with { BalancesHash = rows.Hash, Remembered = _remembered } };
     }
 
     private bool Exists(long account) => (ulong)account < (ulong)settings.Count;
@@ -75,21 +82,22 @@ internal sealed class TransferReplay(AccountSettings settings, IReadOnlyList<Tra
         return null;
     }
 
-    private string Move(in Transfer transfer, Dictionary<long, ExportedAccount> accounts, ref ulong hash)
-    {
-        if (!transfer.IsWithin(settings))
-            return transfer.To < 0 ? "no-transfer" : "invalid"; // A negative payee marks another kind of transaction.
-        if (!transfer.IsCovered(Get(transfer.From, accounts).Balance, Get(transfer.To, accounts).Balance))
-            return "uncovered";
-        hash += Add(transfer.From, -transfer.Amount, accounts) + Add(transfer.To, transfer.Amount, accounts);
-        return "applied";
-    }
+    /// <summary>Even an invalid transaction uses a nonce of its signer.</summary>
+    private long[] NamedBy(ReadOnlyMemory<byte> bytes) => _lane.TryRead(bytes.Span, out Transaction transaction)
+        ? [transaction.Signer, .. transaction.Writes, .. transaction.Reads] : [Transfer.Read(bytes.Span).From];
 
-    /// <summary>Changes a balance, and returns what the hash of the balances changes by.</summary>
-    private ulong Add(long account, long amount, Dictionary<long, ExportedAccount> accounts)
+    private sealed class Rows(AccountSettings settings, Dictionary<long, ExportedAccount> accounts, ulong hash) : IBalanceAccess
     {
-        ExportedAccount before = Get(account, accounts);
-        accounts[account] = before with { Balance = before.Balance + amount };
-        return BalanceHash.Of(settings, account, before.Balance + amount) - BalanceHash.Of(settings, account, before.Balance);
+        public ulong Hash { get; private set; } = hash;
+
+        public long this[int account]
+        {
+            get => accounts.TryGetValue(account, out ExportedAccount row) ? row.Balance : settings.InitialBalance;
+            set
+            {
+                Hash += BalanceHash.Of(settings, account, value) - BalanceHash.Of(settings, account, this[account]);
+                accounts[account] = accounts.GetValueOrDefault(account) with { Balance = value };
+            }
+        }
     }
 }

@@ -29,7 +29,15 @@ internal sealed class BatchCall(EndpointContext node, ClientStream<Batch> batche
 
     private readonly NodeEntrance _entrance = node.View.Entrance ?? throw new ArgumentException("The node admits nothing.", nameof(node));
     private readonly NodeIdentity _identity = node.View.Identity;
+    private readonly VersionCheck _versions = new(node.View);
     private readonly StreamRefusals _order = new(node.View.Identity.OrdersNonces, node.Settings);
+
+    // Where each transaction of the present batch begins, and then where the last one ends.
+    private readonly List<int> _starts = [];
+    private bool _hasCalls;
+
+    // Why the network cannot take the calls of the present batch; null if it can.
+    private Refusal? _oldVersion;
 
     private int Size => _identity.TransactionSize + _identity.SignatureSize;
 
@@ -69,12 +77,13 @@ internal sealed class BatchCall(EndpointContext node, ClientStream<Batch> batche
     {
         for (ulong number = 0; await NextAsync(number).ConfigureAwait(false) is { } batch; number++)
         {
-            int count = Math.DivRem(batch.Transactions.Length, Size, out int rest);
-            if (rest > 0)
+            int count = Open(batch);
+            if (_starts[^1] < batch.Transactions.Length)
             {
                 // The client may assume another size. Even the whole transfers would then be read from the wrong bytes.
                 answers.Refuse(number, 0, count + 1, Wrong($"the batch has {batch.Transactions.Length} bytes",
-                    $"a multiple of {Size}: {_identity.TransactionSize} of each transfer, {_identity.SignatureSize} of its signature"));
+                    $"a multiple of {Size}: {_identity.TransactionSize} of each transfer, {_identity.SignatureSize} of its signature"
+                    + (_identity.Calls.Kinds > 0 ? "; a call has the length that it states" : "")));
                 continue;
             }
             for (int first = 0; first < count;)
@@ -82,13 +91,27 @@ internal sealed class BatchCall(EndpointContext node, ClientStream<Batch> batche
         }
     }
 
+    /// <summary>Finds the whole transactions of the next batch, and returns their number.</summary>
+    private int Open(Batch batch)
+    {
+        _starts.Clear();
+        _starts.Add(0);
+        foreach (Range range in new TransactionRanges(batch.Transactions.Span, Size))
+            _starts.Add(range.End.Value);
+        _hasCalls = Call.IsIn(batch.Transactions.Span, Size);
+        _oldVersion = _hasCalls && !IsOfLoadDriver(batch) ? _versions.RefusalOfCalls() : null;
+        return _starts.Count - 1;
+    }
+
+    private Range RangeOf(int first, int count) => _starts[first].._starts[first + count];
+
     /// <summary>Submits or refuses the next transfers of a batch that share their fate, and returns their number.</summary>
     private async ValueTask<int> TakeAsync(Batch batch, ulong number, int first)
     {
         if (first > 0)
             await answers.UntilTakenAsync(batches.Ends).ConfigureAwait(false);
-        (int length, Refusal? fault) = Alike(batch.Transactions.Span[(first * Size)..]);
-        if (fault is null && _order.CountOvertaking(batch.Transactions.Span.Slice(first * Size, length * Size), Size) is > 0 and int ahead)
+        (int length, Refusal? fault) = Alike(batch.Transactions.Span, first);
+        if (fault is null && _order.CountOvertaking(batch.Transactions.Span[RangeOf(first, length)], Size) is > 0 and int ahead)
         {
             (length, fault) = (ahead, StreamRefusals.Overtaking);
             _entrance.Refuse(ahead, RejectionReason.Overloaded);
@@ -113,12 +136,12 @@ internal sealed class BatchCall(EndpointContext node, ClientStream<Batch> batche
         }
     }
 
-    /// <summary>Returns how many transfers at the start are valid, or are wrong in the same way.</summary>
-    private (int Length, Refusal? Fault) Alike(ReadOnlySpan<byte> transfers)
+    /// <summary>Returns how many transactions from a place on are valid, or are wrong in the same way.</summary>
+    private (int Length, Refusal? Fault) Alike(ReadOnlySpan<byte> batch, int first)
     {
-        Refusal? fault = FaultOf(transfers[..Size]);
+        Refusal? fault = FaultOf(batch[RangeOf(first, 1)]);
         int length = 1;
-        while (length * Size < transfers.Length && FaultOf(transfers.Slice(length * Size, Size)) == fault)
+        while (first + length < _starts.Count - 1 && FaultOf(batch[RangeOf(first + length, 1)]) == fault)
             length++;
         return (length, fault);
     }
@@ -127,7 +150,8 @@ internal sealed class BatchCall(EndpointContext node, ClientStream<Batch> batche
     {
         if (ContractDeployment.IsMarked(transfer))
             return Wrong("it deploys a contract", "only transfers in a batch; deploy with Submit");
-        return TransactionBytes.FaultOf(transfer, _identity) is { } fault ? Wrong(fault.Error, fault.Expected) : null;
+        return TransactionBytes.FaultOf(transfer, _identity) is { } fault ? Wrong(fault.Error, fault.Expected)
+            : Call.IsMarked(transfer) ? _oldVersion : null;
     }
 
     /// <summary>Submits as many transfers as find room, and returns their number. If none does in time, the node rejects all.</summary>
@@ -149,10 +173,11 @@ internal sealed class BatchCall(EndpointContext node, ClientStream<Batch> batche
             await Task.Delay(Recheck, clock, CancellationToken.None).ConfigureAwait(false);
         }
 
-        ReadOnlyMemory<byte> content = batch.Transactions.Memory.Slice(first * Size, room * Size);
+        ReadOnlyMemory<byte> content = batch.Transactions.Memory[RangeOf(first, room)];
         if (content.Length < batch.Transactions.Length)
             (due, content) = (due[..room], content.ToArray()); // A part would keep the whole batch in memory.
-        _entrance.SubmitReserved(new TransactionGroup(due, content, answers.Expect(number, first, room)));
+        TransactionShape[] shapes = _hasCalls ? TransactionShape.AllOf(content, Size) : [];
+        _entrance.SubmitReserved(new TransactionGroup(due, content, answers.Expect(number, first, room)) { Shapes = shapes });
         return room;
     }
 
@@ -164,7 +189,7 @@ internal sealed class BatchCall(EndpointContext node, ClientStream<Batch> batche
         Refusal refusal = RejectionReplies.Of(reason);
         // The load driver never sends a transfer again, so its stream has nothing to wait for.
         if (!IsOfLoadDriver(batch))
-            refusal = _order.OnRefused(batch.Transactions.Span[(first * Size)..], refusal);
+            refusal = _order.OnRefused(batch.Transactions.Span[RangeOf(first, 1)], refusal);
         answers.Refuse(number, first, count, refusal);
     }
 

@@ -58,7 +58,7 @@ internal static class GrpcMessages
             TraceId = known.TraceId ?? "",
             Executed = known.Result == default ? null : Of(known.Result, known.Index),
         };
-        if (reply.ContractHash.Length == 0)
+        if (known.IsTransfer)
             (reply.ToAddress, reply.Amount) = ((ulong)known.Head.To, (ulong)known.Head.Amount);
         return reply;
     }

@@ -3,6 +3,7 @@ using Aurigraph.Node.Batches;
 using Aurigraph.Node.Intake;
 using Aurigraph.Node.Ledger;
 using Aurigraph.Node.Ports;
+using Aurigraph.Node.Transactions;
 using Aurigraph.Units;
 
 namespace Aurigraph.Live.Intake;
@@ -11,17 +12,19 @@ namespace Aurigraph.Live.Intake;
 internal sealed class GatheredGroup : IOutcomeReader
 {
     private readonly byte[] _content;
-    private readonly int _size;
+    private readonly int[] _starts;
     private int _open;
 
-    /// <summary>Takes over the bytes of some transactions: at least one, all of the same size, with valid signatures.</summary>
+    /// <summary>Takes over the bytes of some transactions: at least one, with valid signatures.</summary>
     public GatheredGroup(StatusTable table, TrackedTransaction[] members)
     {
-        (Table, Members, _open, _size) = (table, members, members.Length, members[0].Bytes.Length);
-        _content = GC.AllocateUninitializedArray<byte>(members.Length * _size);
+        (Table, Members, _open, _starts) = (table, members, members.Length, new int[members.Length + 1]);
+        for (int i = 0; i < members.Length; i++)
+            _starts[i + 1] = _starts[i] + members[i].Bytes.Length;
+        _content = GC.AllocateUninitializedArray<byte>(_starts[^1]);
         for (int i = 0; i < members.Length; i++)
         {
-            members[i].Bytes.CopyTo(_content.AsMemory(i * _size));
+            members[i].Bytes.CopyTo(_content.AsMemory(_starts[i]));
             members[i].MoveTo(this, i);
         }
     }
@@ -30,17 +33,26 @@ internal sealed class GatheredGroup : IOutcomeReader
 
     public TrackedTransaction[] Members { get; }
 
+    /// <summary>The size of all members.</summary>
+    public int Bytes => _content.Length;
+
     /// <summary>When the last one became final or was rejected; null until then.</summary>
     public DateTime? SettledAt { get; private set; }
 
-    public ReadOnlyMemory<byte> BytesAt(int place) => _content.AsMemory(place * _size, _size);
+    public ReadOnlyMemory<byte> BytesAt(int place) => _content.AsMemory(_starts[place].._starts[place + 1]);
 
     /// <summary>The transactions for the node. Due times serve only statistics, so they need not stay with their transactions.</summary>
     public TransactionGroup ToSubmit()
     {
         long[] due = Array.ConvertAll(Members, member => member.Due.Nanoseconds);
         Array.Sort(due);
-        return new TransactionGroup(due, _content, this) { IsVerified = true, GatheredFor = Granularity.SubmissionPause };
+        bool hasCalls = Array.Exists(Members, member => Call.IsMarked(member.Bytes.Span));
+        return new TransactionGroup(due, _content, this)
+        {
+            IsVerified = true,
+            GatheredFor = Granularity.SubmissionPause,
+            Shapes = hasCalls ? Array.ConvertAll(Members, member => TransactionShape.Of(member.Bytes.Span)) : [],
+        };
     }
 
     /// <inheritdoc/>

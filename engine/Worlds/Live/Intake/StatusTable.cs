@@ -17,12 +17,17 @@ internal sealed class StatusTable(int least, long most, TimeProvider time)
     // Only one thread at a time uses these.
     private readonly Queue<GatheredGroup> _groups = new();
     private long _count;
+    private long _bytes;
 
     /// <summary>Is told of each change of a status; null if statuses are not shared.</summary>
     public SharedStatuses? Shared { get; init; }
 
     /// <summary>Whether statuses say what the ledger found for the nonce.</summary>
     public bool OrdersNonces { get; init; }
+
+    /// <summary>The size of a transaction for which the limits are meant, in bytes. A status holds its transaction, so larger ones count
+    /// as several.</summary>
+    public long MeanBytes { get; init; } = long.MaxValue;
 
     public DateTime Now => time.GetUtcNow().UtcDateTime;
 
@@ -45,7 +50,7 @@ internal sealed class StatusTable(int least, long most, TimeProvider time)
     public void Keep(GatheredGroup group)
     {
         _groups.Enqueue(group);
-        _count += group.Members.Length;
+        (_count, _bytes) = (_count + group.Members.Length, _bytes + group.Bytes);
     }
 
     /// <summary>Forgets the groups whose time is up. Only for the node's loop.</summary>
@@ -53,14 +58,16 @@ internal sealed class StatusTable(int least, long most, TimeProvider time)
     public bool ForgetExpired()
     {
         DateTime expired = Now - ProcessBudget.StatusRetention.ToTimeSpan();
-        while (_groups.TryPeek(out GatheredGroup? oldest) && _count - oldest.Members.Length >= least)
+        while (_groups.TryPeek(out GatheredGroup? oldest) && Weight(_count - oldest.Members.Length, _bytes - oldest.Bytes) >= least)
         {
-            if (!(oldest.SettledAt <= expired) && _count <= most)
+            if (!(oldest.SettledAt <= expired) && Weight(_count, _bytes) <= most)
                 return true;
-            _count -= _groups.Dequeue().Members.Length;
+            (_count, _bytes) = (_count - _groups.Dequeue().Members.Length, _bytes - oldest.Bytes);
             foreach (TrackedTransaction member in oldest.Members)
                 _byKey.TryRemove(KeyValuePair.Create(member.Key, member));
         }
         return false;
     }
+
+    private long Weight(long count, long bytes) => Math.Max(count, bytes / MeanBytes);
 }

@@ -2,6 +2,7 @@ using System.Buffers.Binary;
 using System.Runtime.InteropServices;
 using Aurigraph.Live.Network;
 using Aurigraph.Node.Ports;
+using Aurigraph.Node.Transactions;
 using Aurigraph.Units;
 
 namespace Aurigraph.Live.Load;
@@ -64,14 +65,16 @@ internal static class ClientFrames
 
     /// <summary>Reads a submission.</summary>
     /// <param name="frame">Payload of the frame.</param>
-    /// <param name="size">Size of a transaction in bytes.</param>
+    /// <param name="size">Size of a plain transfer in bytes.</param>
     /// <exception cref="FormatException">The payload is not a valid submission.</exception>
     public static (long Number, long[] Scheduled, ReadOnlyMemory<byte> Content) ReadSubmit(ReadOnlyMemory<byte> frame, int size)
     {
         if (frame.Length < SubmitHeader)
             throw new FormatException($"A submission has {frame.Length} bytes; at least {SubmitHeader} were expected.");
         int count = BinaryPrimitives.ReadInt32LittleEndian(frame.Span[8..]);
-        if (count is < 1 or > MaxTransactions || frame.Length != SubmitHeader + ((long)count * (sizeof(long) + size)))
+        int head = SubmitHeader + (count * sizeof(long));
+        if (count is < 1 or > MaxTransactions || frame.Length < head
+            || new TransactionRanges(frame.Span[head..], size).Measure() != (count, frame.Length - head))
             throw new FormatException($"A submission announces {count} transactions of {size} bytes, but has {frame.Length} bytes.");
         long[] scheduled = MemoryMarshal.Cast<byte, long>(frame.Span.Slice(SubmitHeader, count * sizeof(long))).ToArray();
         for (int i = 1; i < count; i++)
@@ -79,7 +82,7 @@ internal static class ClientFrames
             if (scheduled[i] < scheduled[i - 1])
                 throw new FormatException("The due times of a submission are not in order.");
         }
-        return (BinaryPrimitives.ReadInt64LittleEndian(frame.Span), scheduled, frame[(SubmitHeader + (count * sizeof(long)))..]);
+        return (BinaryPrimitives.ReadInt64LittleEndian(frame.Span), scheduled, frame[head..]);
     }
 
     /// <summary>Writes an offer or a grant.</summary>

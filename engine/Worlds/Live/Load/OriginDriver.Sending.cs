@@ -4,6 +4,7 @@ using Aurigraph.Live.Time;
 using Aurigraph.Node.Batches;
 using Aurigraph.Node.Events;
 using Aurigraph.Node.Ports;
+using Aurigraph.Node.Transactions;
 using Aurigraph.Units;
 
 namespace Aurigraph.Live.Load;
@@ -184,19 +185,19 @@ internal sealed partial class OriginDriver
     {
         var submission = new Submission(_node, ++_number, _nonce, scheduled);
         byte[] head = ClientFrames.WriteSubmit(submission.Number, scheduled);
-        byte[] frame = GC.AllocateUninitializedArray<byte>(head.Length + (scheduled.Length * _source.Size));
+        byte[] frame = Next(scheduled.Length, head.Length);
         head.CopyTo(frame, 0);
-        WriteNext(frame.AsSpan(head.Length));
         return (submission, frame);
     }
 
-    /// <summary>Writes the next transactions, first those created in advance.</summary>
-    private void WriteNext(Span<byte> content)
+    /// <summary>Returns the next transactions after so many bytes of room, first those created in advance.</summary>
+    private byte[] Next(int count, int room)
     {
-        _nonce += (ulong)(content.Length / _source.Size);
-        int ahead = Math.Min(content.Length, _prepared.Length);
-        _prepared.Span[..ahead].CopyTo(content);
-        _prepared = _prepared[ahead..];
-        _source.Write(content[ahead..]);
+        _nonce += (ulong)count;
+        (int ahead, int bytes) = new TransactionRanges(_prepared.Span, _source.Size).Measure(count);
+        byte[] content = _source.Next(count - ahead, room + bytes);
+        _prepared.Span[..bytes].CopyTo(content.AsSpan(room));
+        _prepared = _prepared[bytes..];
+        return content;
     }
 }

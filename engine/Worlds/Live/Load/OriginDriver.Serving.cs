@@ -28,12 +28,11 @@ internal sealed partial class OriginDriver
         }
     }
 
-    /// <summary>Makes the bytes of this node's next transactions.</summary>
-    public byte[] MakeContent(int count)
+    /// <summary>Gives a group the bytes of this node's next transactions.</summary>
+    public TransactionGroup Fill(TransactionGroup group)
     {
-        byte[] content = GC.AllocateUninitializedArray<byte>(count * _source.Size);
-        WriteNext(content);
-        return content;
+        byte[] content = Next(group.Count, room: 0);
+        return new(group.Scheduled.ToArray(), content, group.Submitter) { Shapes = TransactionShape.AllOf(content, _source.Size) };
     }
 
     /// <summary>Counts transactions that were due, but too late to be sent.</summary>
@@ -59,7 +58,7 @@ internal sealed partial class OriginDriver
         if (sent > 0)
         {
             (Submission submission, byte[] frame) =
-                content.IsEmpty ? Make(scheduled[..sent]) : Wrap(scheduled[..sent], content.Span[..(sent * _source.Size)]);
+                content.IsEmpty ? Make(scheduled[..sent]) : Wrap(scheduled[..sent], content.Span);
             submission.Answers = answers;
             if (!TrySend(submission.Scheduled, submission, frame))
                 answers?.OnRejected(0, sent, RejectionReason.Unreachable);
@@ -85,6 +84,7 @@ internal sealed partial class OriginDriver
     private (Submission Submission, byte[] Frame) Wrap(long[] scheduled, ReadOnlySpan<byte> content)
     {
         var submission = new Submission(_node, ++_number, PayerLane.SerialOf(Transfer.Read(content).Nonce), scheduled);
-        return (submission, [.. ClientFrames.WriteSubmit(submission.Number, scheduled), .. content]);
+        int bytes = new TransactionRanges(content, _source.Size).Measure(scheduled.Length).Bytes;
+        return (submission, [.. ClientFrames.WriteSubmit(submission.Number, scheduled), .. content[..bytes]]);
     }
 }

@@ -1,3 +1,4 @@
+using System.Buffers;
 using Aurigraph.Experiment;
 using Aurigraph.Live.Load.Channels;
 using Aurigraph.Live.Network;
@@ -53,7 +54,7 @@ internal sealed partial class OriginDriver : IChannelEvents, IAsyncDisposable
         (_latenessMax, _offers) = (latenessMax, new Offers(asksFor: latenessMax));
         (_node, _connect, _source, _journal, _acknowledged, _log) = (node, connect, source, journal, acknowledged, log);
         _nonce = source.FirstNonce;
-        _openMax = Math.Min(Granularity.SubmissionMax, ClientFrames.TransactionsIn(source.Size, frameMax));
+        _openMax = Math.Min(Granularity.SubmissionMax, ClientFrames.TransactionsIn(source.LargestSize, frameMax));
     }
 
     /// <summary>Transactions submitted so far.</summary>
@@ -77,15 +78,12 @@ internal sealed partial class OriginDriver : IChannelEvents, IAsyncDisposable
     /// <summary>Creates transactions in advance: so many, or those that are ready at an instant.</summary>
     public void Prepare(int count, VirtualTime until)
     {
-        byte[] prepared = GC.AllocateUninitializedArray<byte>(count * _source.Size);
-        int length = 0;
-        while (length < prepared.Length && MonotonicClock.Instance.Now < until)
-        {
-            int step = Math.Min(prepared.Length - length, PreparedAtOnce * _source.Size);
-            _source.WriteOnAllCores(prepared.AsMemory(length, step));
-            length += step;
-        }
-        _prepared = prepared.AsMemory(0, length);
+        // The sizes of a mix vary, so it may fill the array a little early. One more step always fits.
+        int expected = count * _source.MeanSize, step = Math.Min(PreparedAtOnce, _openMax);
+        ArrayBufferWriter<byte> prepared = new(expected + (step * _source.LargestSize));
+        for (int made = 0; made < count && prepared.WrittenCount < expected && MonotonicClock.Instance.Now < until; made += step)
+            prepared.Write(_source.NextOnAllCores(Math.Min(step, count - made)));
+        _prepared = prepared.WrittenMemory;
     }
 
     /// <summary>Sets the measurement window.</summary>

@@ -15,12 +15,15 @@ namespace Aurigraph.Live.Nodes;
 /// fill the buffer, the driver has fallen behind and its connection is closed, because no answer may be lost on an open
 /// connection.</summary>
 /// <param name="submit">Gives transactions to the node; null if it admits none.</param>
-/// <param name="transactionSize">The size of a transaction with its signature, in bytes.</param>
+/// <param name="transactionSize">The size of a plain transfer with its signature, in bytes.</param>
 /// <param name="log">Gets the reasons for closing a connection.</param>
 internal sealed class ClientSessions(Action<TransactionGroup>? submit, int transactionSize, ILogger log) : IClientArrivals
 {
     /// <summary>Decides about offers; null to grant them all.</summary>
     public AdmissionGate? Gate { get; init; }
+
+    /// <summary>The calls that the node takes.</summary>
+    public CallRules Calls { get; init; } = CallRules.None;
 
     /// <summary>Takes a request of the key-value store; null if the node serves none.</summary>
     public Action<ClientConnection, ReadOnlyMemory<byte>>? Operate { get; init; }
@@ -71,10 +74,10 @@ internal sealed class ClientSessions(Action<TransactionGroup>? submit, int trans
     private TransactionGroup ReadSubmission(ClientConnection connection, ReadOnlyMemory<byte> payload)
     {
         (long number, long[] scheduled, ReadOnlyMemory<byte> content) = ClientFrames.ReadSubmit(payload, transactionSize);
-        RequireNoDeployment(content.Span);
+        TransactionShape[] shapes = CheckForCalls(content.Span) ? TransactionShape.AllOf(content, transactionSize) : [];
         var promises = (Promises)connection.State!;
         promises.Transactions = Math.Max(0, promises.Transactions - scheduled.Length);
-        return new TransactionGroup(scheduled, content, new Session(connection, number));
+        return new TransactionGroup(scheduled, content, new Session(connection, number)) { Shapes = shapes };
     }
 
     private void OnOffer(ClientConnection connection, int count)
@@ -85,14 +88,23 @@ internal sealed class ClientSessions(Action<TransactionGroup>? submit, int trans
         Answer(connection, ClientFrames.Grant, ClientFrames.WriteCount(granted));
     }
 
-    /// <summary>No driver makes deployments, and only the endpoints check whether the network can take one.</summary>
-    private void RequireNoDeployment(ReadOnlySpan<byte> transactions)
+    /// <summary>Checks transactions, and returns whether any is a call. No driver makes deployments, and only the endpoints check whether
+    /// the network can take one.</summary>
+    private bool CheckForCalls(ReadOnlySpan<byte> transactions)
     {
-        for (; transactions.Length >= Transfer.MinSize; transactions = transactions[transactionSize..])
+        bool hasCalls = false;
+        foreach (Range range in new TransactionRanges(transactions, transactionSize))
         {
-            if (ContractDeployment.IsMarked(transactions))
+            ReadOnlySpan<byte> transaction = transactions[range];
+            if (ContractDeployment.IsMarked(transaction))
                 throw new FormatException("A submission holds the deployment of a contract; send that over HTTP or gRPC.");
+            if (!Call.IsMarked(transaction))
+                continue;
+            if (Calls.FaultOf(transaction, checksDigest: false) is var (error, expected))
+                throw new FormatException($"A submission is refused because {error}; expected {expected}.");
+            hasCalls = true;
         }
+        return hasCalls;
     }
 
     /// <summary>What was granted to one driver and has not arrived yet. Other clients may take that room meanwhile, so a driver that never

@@ -4,6 +4,7 @@ using Aurigraph.Live.Statuses;
 using Aurigraph.Node.Agreement;
 using Aurigraph.Node.Archives;
 using Aurigraph.Node.Ledger;
+using Aurigraph.Node.Transactions;
 using Aurigraph.Storage.Archives;
 using Aurigraph.Units;
 using Aurigraph.Worlds.Journal;
@@ -83,6 +84,9 @@ public sealed record NodeIdentity
     /// <summary>Size of a transaction without its signature, in bytes. At least 32: see
     /// <see cref="Aurigraph.Node.Transactions.Transfer"/>.</summary>
     public required int TransactionSize { get; init; }
+
+    /// <summary>The calls that the node takes.</summary>
+    public CallRules Calls { get; init; } = CallRules.None;
 
     /// <summary>Size of a signature in bytes; 0 if transactions are not signed.</summary>
     public required int SignatureSize { get; init; }

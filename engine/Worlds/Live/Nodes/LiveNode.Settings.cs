@@ -31,7 +31,7 @@ internal sealed partial class LiveNode
     /// <summary>The actors reject what exceeds the counted memory, but only when later transactions of a stream are already on their way.
     /// Where order matters, the gate therefore keeps the mempool within the half that bodies leave free.</summary>
     private static long MempoolCapacityOf(OriginSettings origin, Container container) => Math.Min(Mempool.CapacityOf(origin),
-        origin.KeepsOrder ? Math.Max(1, CountedShare(container).Bytes / 2 / origin.TransactionBytes) : long.MaxValue);
+        origin.KeepsOrder ? Math.Max(1, CountedShare(container).Bytes / 2 / origin.MeanBytes) : long.MaxValue);
 
     private NodeSettings SettingsOf(ExperimentDefinition experiment, Container container)
     {
@@ -125,6 +125,7 @@ internal sealed partial class LiveNode
         TransactionSize = (int)experiment.Workload.TransactionSize.Bytes,
         SignatureSize = (int)experiment.Crypto.SignatureSize.Bytes,
         Accounts = experiment.Workload.Accounts.Count,
+        Calls = LedgerSetup.CallsOf(experiment, settings.Origin),
         OrdersNonces = experiment.Storage.Nonces == NonceRule.Ordered,
         KeptOutcomes = settings.IsOrigin && Executes(settings) ? Math.Max(settings.KeptOutcomes, RecentTransfers.Capacity) : 0,
     };

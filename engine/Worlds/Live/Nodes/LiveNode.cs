@@ -224,6 +224,7 @@ internal sealed partial class LiveNode : IAsyncDisposable
                 : new ClientSessions(entrance is null ? null : entrance.Submit, (int)settings.Origin.TransactionBytes, _log)
                 {
                     Gate = gate,
+                    Calls = LedgerSetup.CallsOf(experiment, settings.Origin),
                     Operate = operations is null ? null : (from, payload) => entry.Operate(operations.Read(from, payload.Span)),
                 });
         foreach (IChore chore in peers.Chores)
@@ -263,6 +264,7 @@ internal sealed partial class LiveNode : IAsyncDisposable
         new(_shared.Budget.RememberedSubmissions, _shared.Budget.StatusesMax, TimeProvider.System)
         {
             Shared = services.Statuses,
+            MeanBytes = settings.Origin.MeanBytes,
             OrdersNonces = settings.Accounts is { HasNonces: true },
         };
 

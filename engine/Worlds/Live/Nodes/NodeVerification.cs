@@ -1,5 +1,4 @@
 using Aurigraph.Experiment;
-using Aurigraph.Node.Ledger;
 using Aurigraph.Storage;
 using Aurigraph.Storage.Audits;
 using Aurigraph.Units;
@@ -14,5 +13,5 @@ public static class NodeVerification
     public static FolderVerdict Run(ExperimentDefinition experiment, NodeId node, string folder) => FolderVerification.Run(
         folder, NodeStorageSettings.Of(experiment.Live.Cluster, node, experiment.Deployment.ContainerOf(node), experiment.Storage)
             with { Ledger = FolderSettings.Of(experiment) },
-        new AccountSettings(experiment.Workload.Accounts.Count, LedgerSetup.InitialBalance));
+        LedgerSetup.AccountsOf(experiment) with { HasNonces = false });
 }

@@ -110,16 +110,15 @@ internal sealed class BatchTracer(NodeId node, Action<BatchSpan> add)
         VirtualTime submitted = new(Math.Min(first.Scheduled[0], first.AdmittedAt.Nanoseconds));
         add(new BatchSpan(BatchSpan.Root, reference, submitted, Now)
         {
-            Transaction = TransactionIntake.IdOf(first.Content.Span[..(first.Content.Length / first.Count)]),
+            Transaction = TransactionIntake.IdOf(first.Transactions().FirstOrDefault().Span),
         });
         add(new BatchSpan("admit", reference, submitted, first.AdmittedAt));
         add(new BatchSpan("batch", reference, first.AdmittedAt, batch.ClosedAt));
 
         // Only transactions that came alone have a status, which names the trace.
         string trace = BatchTrace.Of(reference).TraceId;
-        int size = first.Content.Length / first.Count;
         IEnumerable<ReadOnlyMemory<byte>> alone = batch.Groups.Where(g => g.Count == 1 || g.Submitter is GatheredGroup)
-            .SelectMany(g => Enumerable.Range(0, g.Count).Select(i => g.Content.Slice(i * size, size)));
+            .SelectMany(g => g.Transactions());
         foreach (ReadOnlyMemory<byte> transaction in alone.Take(TransactionsPerBatchMax))
         {
             string id = TransactionIntake.IdOf(transaction.Span);

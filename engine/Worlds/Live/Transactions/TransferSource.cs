@@ -1,12 +1,13 @@
+using System.Buffers;
 using Aurigraph.Experiment;
-using Aurigraph.Experiment.Settings;
 using Aurigraph.Node.Transactions;
 using Aurigraph.Units;
+using Aurigraph.Worlds.Load;
 
 namespace Aurigraph.Live.Transactions;
 
-/// <summary>Creates the transactions of one driver: transfers of small amounts between accounts drawn by popularity, each with its own
-/// nonce, signed if the scenario has signatures. Not thread-safe.</summary>
+/// <summary>Creates the transactions of one driver: the mix of the scenario, or transfers of small amounts between accounts drawn by
+/// popularity. Each has its own nonce, and is signed if the scenario has signatures. Not thread-safe.</summary>
 public sealed class TransferSource
 {
     private const long MaxAmount = 100;
@@ -20,6 +21,8 @@ public sealed class TransferSource
     private readonly ulong _first;
     private readonly PayerLane? _lane;
     private readonly long _accountCount;
+    private readonly MixSource? _mix;
+    private readonly ArrayBufferWriter<byte> _buffer = new();
     private ulong _made;
 
     /// <summary>Prepares the transactions of one driver.</summary>
@@ -38,50 +41,77 @@ public sealed class TransferSource
         var seeds = new SeededGenerator(experiment.Seed);
         _accounts = new AccountDraw(experiment.Workload.Accounts, seeds.Derive("accounts", driver));
         _amounts = seeds.Derive("amounts", driver);
+        _mix = MixSource.Of(experiment, seeds.Derive("mix", driver));
         _first = lane?.SerialBase ?? (experiment.Storage.Nonces == NonceRule.Ordered ? 0 : (ulong)driver << 40);
     }
 
-    /// <summary>Size of a transaction in bytes.</summary>
+    /// <summary>Size of a plain transfer in bytes.</summary>
     public int Size { get; }
+
+    /// <summary>Size of the largest transaction in bytes.</summary>
+    public int LargestSize => (int)_experiment.LargestTransactionBytes;
+
+    /// <summary>Mean size of a transaction in bytes.</summary>
+    public int MeanSize => (int)_experiment.TransactionBytes;
 
     /// <summary>Nonce of the first transaction, or its serial number in a <see cref="PayerLane"/>. The others follow in
     /// sequence.</summary>
     public ulong FirstNonce => _first + 1;
 
     /// <summary>Creates the next transactions, one after the other in one array.</summary>
-    public byte[] Next(int count)
+    /// <param name="count">Their number; not negative.</param>
+    /// <param name="room">The bytes that the array has before them, for the caller to fill.</param>
+    public byte[] Next(int count, int room = 0)
     {
-        byte[] content = new byte[count * Size];
-        Write(content);
+        byte[] content = Unsigned(count, room);
+        foreach (Range range in new TransactionRanges(_keys is null ? [] : content.AsSpan(room), Size))
+            Sign(content.AsSpan(room)[range]);
         return content;
     }
 
-    /// <summary>Fills memory with the next transactions.</summary>
-    /// <param name="bytes">Memory to overwrite. Its length must be a multiple of <see cref="Size"/>.</param>
-    public void Write(Span<byte> bytes)
+    /// <summary>Like <see cref="Next"/>, but signs on all cores. For use before the load begins.</summary>
+    public byte[] NextOnAllCores(int count)
     {
-        for (int at = 0; at < bytes.Length; at += Size)
-            WriteOne(bytes.Slice(at, Size));
+        byte[] content = Unsigned(count, room: 0);
+        Parallel.ForEach(new TransactionRanges(content, Size).ToArray(), range => Sign(content.AsSpan(range)));
+        return content;
     }
 
-    /// <summary>Like <see cref="Write"/>, but signs on all cores. For use before the load begins.</summary>
-    public void WriteOnAllCores(Memory<byte> bytes)
-    {
-        for (int at = 0; at < bytes.Length; at += Size)
-            Draw().Write(bytes.Span.Slice(at, Size));
-        Parallel.For(0, bytes.Length / Size, i =>
-        {
-            Span<byte> transaction = bytes.Span.Slice(i * Size, Size);
-            _keys?.Sign(Transfer.Read(transaction).From, transaction);
-        });
-    }
-
-    /// <summary>Draws the transfers that this source has made once more, with their nonces or serial numbers.</summary>
+    /// <summary>Draws the payments that this source has made once more, with their nonces or serial numbers. A transaction of a mix makes
+    /// at least one, if only of nothing. Not for the user's own application.</summary>
     internal IEnumerable<(ulong Serial, Transfer Transfer)> Again()
     {
         var twin = new TransferSource(_experiment, null, _driver, _lane);
         while (twin._made < _made)
-            yield return (_first + twin._made + 1, twin.Draw());
+        {
+            Transfer head = twin.Draw();
+            yield return (_first + twin._made, twin._mix is null ? head : head with { Amount = 0 });
+            twin._mix?.Draw(head.From);
+            for (int write = 1; write < twin._mix?.Drawn.Writes.Length; write++)
+                yield return (_first + twin._made, head with { To = twin._mix.Drawn.Writes[write], Amount = twin._mix.Drawn.Number(0) });
+        }
+    }
+
+    private byte[] Unsigned(int count, int room)
+    {
+        if (_mix is null)
+        {
+            byte[] transfers = GC.AllocateUninitializedArray<byte>(room + (count * Size));
+            for (int at = room; at < transfers.Length; at += Size)
+                Draw().Write(transfers.AsSpan(at, Size));
+            return transfers;
+        }
+        _buffer.ResetWrittenCount();
+        for (int i = 0; i < count; i++)
+        {
+            Transfer head = Draw();
+            _mix.Draw(head.From);
+            _mix.Write(_buffer.GetSpan(_mix.Length)[.._mix.Length], head.Nonce);
+            _buffer.Advance(_mix.Length);
+        }
+        byte[] content = GC.AllocateUninitializedArray<byte>(room + _buffer.WrittenCount);
+        _buffer.WrittenSpan.CopyTo(content.AsSpan(room));
+        return content;
     }
 
     private Transfer Draw()
@@ -92,10 +122,5 @@ public sealed class TransferSource
             : transfer;
     }
 
-    private void WriteOne(Span<byte> bytes)
-    {
-        Transfer transfer = Draw();
-        transfer.Write(bytes);
-        _keys?.Sign(transfer.From, bytes);
-    }
+    private void Sign(Span<byte> transaction) => _keys?.Sign(Transfer.Read(transaction).From, transaction);
 }

@@ -19,7 +19,8 @@ public sealed record BalanceAudit(LogIndex Applied, AccountSettings Accounts, lo
         get
         {
             Int128 expected = (Int128)Accounts.InitialBalance * Accounts.Count;
-            return Total != expected ? $"the balances at entry {Applied} add up to {Total}, but the accounts started with {expected}"
+            return Total != expected && Accounts.KeepsTotal
+                ? $"the balances at entry {Applied} add up to {Total}, but the accounts started with {expected}"
                 : Hash != StoredHash ? $"the balances at entry {Applied} have hash {Hash:x16}, but the node recorded {StoredHash:x16}"
                     : null;
         }

@@ -90,13 +90,13 @@ internal static class StateVerification
         if (BalanceAudit.Of(database, folder) is not { } audit)
             return null;
         RequireSame(audit.Accounts, accounts, folder);
-        return audit.Error is { } error ? throw Damaged(folder, error) : AddUp(audit.Hash);
+        return (audit with { Accounts = accounts }).Error is { } error ? throw Damaged(folder, error) : AddUp(audit.Hash);
     }
 
     private static string ReadWhole(WholeMark mark, string folder, AccountSettings accounts)
     {
         RequireSame(mark.Accounts, accounts, folder);
-        var sum = new BalanceSum(mark.Accounts);
+        var sum = new BalanceSum(mark.Accounts with { KeepsTotal = accounts.KeepsTotal });
         StorePath place = LocalMachine.At(folder);
         using var file = new AccountFile(place, mark);
         file.Visit(sum.Add);
@@ -148,7 +148,7 @@ internal static class StateVerification
         public string Checked(string place)
         {
             Int128 expected = (Int128)accounts.InitialBalance * accounts.Count;
-            return _gain == 0
+            return _gain == 0 || !accounts.KeepsTotal
                 ? AddUp(_hash)
                 : throw Damaged(place, $"the balances add up to {expected + _gain}, but the accounts started with {expected}");
         }

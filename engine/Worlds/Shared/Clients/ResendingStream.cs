@@ -98,7 +98,7 @@ internal sealed class ResendingStream(
         _unanswered += group.Count;
         if (isCopy)
             network.NoteCopies(node, group);
-        network.Send(node, new TransactionGroup(group.Scheduled.ToArray(), group.Content, sent));
+        network.Send(node, new TransactionGroup(group.Scheduled.ToArray(), group.Content, sent) { Shapes = group.Shapes });
     }
 
     private void HoldOpen(Duration pause)
@@ -142,9 +142,5 @@ internal sealed class ResendingStream(
         PlanRound(limits.Pause);
     }
 
-    private static long[] PayersOf(TransactionGroup group)
-    {
-        int size = group.Content.Length / group.Count;
-        return size == 0 ? [] : [.. Enumerable.Range(0, group.Count).Select(i => Transfer.Read(group.Content.Span[(i * size)..]).From)];
-    }
+    private static long[] PayersOf(TransactionGroup group) => [.. group.Transactions().Select(bytes => Transfer.Read(bytes.Span).From)];
 }

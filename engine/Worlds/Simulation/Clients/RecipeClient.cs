@@ -60,6 +60,7 @@ internal sealed class RecipeClient(SimulatedWorld world, LedgerAudit ledger, See
     /// report outcomes, and a load that does not count answers.</summary>
     public static long? PayerOf(ExperimentDefinition experiment) => experiment is
     {
+        Application: null,
         Simulation.Irregular: > 0,
         Storage.Nonces: NonceRule.Ordered,
         Workload: { SubmitTo: not NodeRole.Slim, Closed: null, Retry: null, Accounts.Count: > 1 and long accounts },

@@ -1,4 +1,5 @@
 using Akka.Actor;
+using Aurigraph.Applications.Mixes;
 using Aurigraph.Experiment;
 using Aurigraph.Node.Ports;
 using Aurigraph.Simulation.Storage;
@@ -27,6 +28,12 @@ internal sealed class VirtualCompute(
     /// <summary>The load driver, if it shares a host with nodes.</summary>
     public SimulatedDriver? Driver { get; init; }
 
+    /// <inheritdoc cref="BatchTimes.Of"/>
+    public BatchTimes? Batches { get; init; }
+
+    /// <summary>The most threads that execute a batch; at least 1.</summary>
+    public int LanesMax { get; init; } = 1;
+
     /// <inheritdoc/>
     /// <remarks>Handlers apply no more batches while they owe more than a quantum, or they would work off a backlog in no time.</remarks>
     public bool IsShort(ComputeKind kind, long items, long bytes) =>
@@ -46,7 +53,7 @@ internal sealed class VirtualCompute(
     /// <inheritdoc/>
     public void Run(in ComputeJob job, IActorRef replyTo, object completion)
     {
-        if (!RunsOnLoop(job.Kind, job.Items, job.Bytes))
+        if (job.HasCalls || !RunsOnLoop(job.Kind, job.Items, job.Bytes))
         {
             HandOver(job, replyTo, completion);
             return;
@@ -84,7 +91,8 @@ internal sealed class VirtualCompute(
         if (Threads is { } threads)
         {
             threads.Loop.Charge(Count(threads.Meter, job, isOnLoop: false));
-            long sleepers = Math.Min(Math.Min(job.Parallelism, job.Items), PoolOf(job, threads).Idle);
+            int wanted = TimeOf(job) is { } time ? ParallelWork.Threads(time.ContractsNs, job.Items, LanesMax) : job.Parallelism;
+            long sleepers = Math.Min(Math.Min(wanted, job.Items), PoolOf(job, threads).Idle);
             Duration waking = WorkMeter.Time(threads.HandOver(sleepers));
             // In a backlog, the hand-over still takes a core, but overlaps the batch before. It adds nothing to the time of applying.
             if (applies && apply.IsContinuing(kernel.Now) && cost > Duration.Zero)
@@ -111,12 +119,33 @@ internal sealed class VirtualCompute(
     {
         if (crashes != apply.Crashes)
             return;
-        bool applies = job.Kind == ComputeKind.Apply;
-        int parallelism = (int)Math.Clamp(cost.Nanoseconds / _pieceMin, 1, job.Parallelism);
+        if (TimeOf(job) is not { } time)
+        {
+            Queue(job, cost, (int)Math.Clamp(cost.Nanoseconds / _pieceMin, 1, job.Parallelism), done);
+            return;
+        }
+        // The first thread does the ledger's work, and the longest chain or its share of the contracts. The others take the rest.
+        int lanes = ParallelWork.Threads(time.ContractsNs, job.Items, LanesMax);
+        var rest = new Duration((long)(time.ContractsNs - Math.Max(time.ChainNs, time.ContractsNs / lanes)));
+        if (rest.Nanoseconds < lanes)
+        {
+            Queue(job, cost, 1, done);
+            return;
+        }
+        var both = new AfterBoth(done);
+        Queue(job, cost - rest, 1, both);
+        Queue(job, rest, lanes - 1, both);
+    }
+
+    private BatchTime? TimeOf(in ComputeJob job) => job.Batch is { } batch ? Batches?.For(batch) : null;
+
+    private void Queue(in ComputeJob job, Duration cost, int parallelism, IKernelEvent done)
+    {
+        long argument = job.Kind == ComputeKind.Apply ? 1 : 0;
         if (Threads is null || cost == Duration.Zero)
-            cores.SubmitJob(node, cost, parallelism, done, applies ? 1 : 0);
+            cores.SubmitJob(node, cost, parallelism, done, argument);
         else
-            PoolOf(job, Threads).Submit(node, cost, parallelism, done, applies ? 1 : 0);
+            PoolOf(job, Threads).Submit(node, cost, parallelism, done, argument);
     }
 
     private static JobThreads PoolOf(in ComputeJob job, NodeThreads threads) =>
@@ -159,6 +188,7 @@ internal sealed class VirtualCompute(
             ComputeKind.SerialSection => costs.SerialNs(copies) * job.Items,
             ComputeKind.CloseBatch => (costs.BatchPerTransactionNs * job.Items) + costs.HashConstantNs + (costs.HashPerByteNs * job.Bytes),
             ComputeKind.CheckDigest => (costs.HashConstantNs * job.Bodies) + (costs.HashPerByteNs * job.Bytes),
+            ComputeKind.Apply when TimeOf(job) is { } time => time.LedgerNs + time.ContractsNs,
             ComputeKind.Apply => costs.ApplyPerTransactionNs * job.Items,
             _ => throw new ArgumentOutOfRangeException(nameof(job), job.Kind, "No cost is known for this kind of job."),
         };
@@ -172,6 +202,17 @@ internal sealed class VirtualCompute(
         public void Fire(long argument)
         {
             // The work only takes time from a core.
+        }
+    }
+
+    private sealed class AfterBoth(IKernelEvent done) : IKernelEvent
+    {
+        private int _left = 2;
+
+        public void Fire(long argument)
+        {
+            if (--_left == 0)
+                done.Fire(argument);
         }
     }
 

@@ -31,9 +31,34 @@ internal sealed class WorkingCompute(IComputePort timing, SeededGenerator draws,
     /// <inheritdoc/>
     public void Charge(in ComputeJob job) => timing.Charge(job);
 
+    /// <summary>Interleaves the lanes at random, as threads would. So a conflict that the node overlooks gives a wrong result.</summary>
+    public void RunInParallel(IParallelBatch batch)
+    {
+        bool[] isBusy = new bool[batch.Lanes];
+        while (!batch.IsDone)
+        {
+            int lane = (int)draws.NextInt64(batch.Lanes);
+            if (isBusy[lane])
+            {
+                batch.Execute(lane);
+                batch.Finish(lane);
+                isBusy[lane] = false;
+            }
+            else if (batch.Ready > 0)
+            {
+                batch.Begin(lane);
+                isBusy[lane] = true;
+            }
+            else if (!isBusy.Contains(true))
+            {
+                throw new InvariantException("the transactions of a batch wait for each other");
+            }
+        }
+    }
+
     private static void CarryOut(in ComputeJob job)
     {
-        int parts = (int)Math.Clamp(job.Items, 1, job.Parallelism);
+        int parts = job.PartsMax;
         for (int part = 0; part < parts; part++)
             job.Work?.Invoke(part, parts);
     }

@@ -1,10 +1,11 @@
+using System.Buffers;
 using Aurigraph.Experiment;
-using Aurigraph.Experiment.Settings;
 using Aurigraph.Node.Batches;
 using Aurigraph.Node.Transactions;
 using Aurigraph.Simulation.Clients;
 using Aurigraph.Units;
 using Aurigraph.Worlds;
+using Aurigraph.Worlds.Load;
 
 namespace Aurigraph.Simulation.Ledgers;
 
@@ -29,6 +30,8 @@ internal sealed class DrawnTransactions(ExperimentDefinition experiment, SeededG
     private readonly long? _reservedPayer = RecipeClient.PayerOf(experiment);
     private readonly Dictionary<long, ulong> _nonces = [];
     private readonly List<Transfer> _earlier = [];
+    private readonly List<byte[]> _earlierOfMix = [];
+    private readonly MixSource? _mix = MixSource.Of(experiment, draws.Derive("mix"));
 
     // An endpoint for single requests checks signatures itself. The simulation only has the cost of that.
     private readonly bool _mayForge =
@@ -48,10 +51,22 @@ internal sealed class DrawnTransactions(ExperimentDefinition experiment, SeededG
     /// <summary>Returns a group with the same times, and with content.</summary>
     public TransactionGroup Fill(TransactionGroup group)
     {
-        byte[] content = new byte[group.Count * _size];
-        for (int at = 0; at < content.Length; at += _size)
-            Write(content.AsSpan(at, _size));
-        return new TransactionGroup(group.Scheduled.ToArray(), content, group.Submitter) { Attempt = group.Attempt };
+        ArrayBufferWriter<byte> content = new((int)(group.Count * experiment.TransactionBytes));
+        for (int i = 0; i < group.Count; i++)
+        {
+            if (_mix is not null)
+            {
+                content.Write(NextOf(_mix));
+                continue;
+            }
+            Write(content.GetSpan(_size)[.._size]);
+            content.Advance(_size);
+        }
+        return new TransactionGroup(group.Scheduled.ToArray(), content.WrittenMemory, group.Submitter)
+        {
+            Attempt = group.Attempt,
+            Shapes = TransactionShape.AllOf(content.WrittenMemory, _size),
+        };
     }
 
     /// <summary>Draws whether a client also asks for an account, and returns its number; null if not.</summary>
@@ -65,10 +80,9 @@ internal sealed class DrawnTransactions(ExperimentDefinition experiment, SeededG
 
     private void Write(Span<byte> transaction)
     {
-        long drawn = _accounts.Next();
-        long payer = drawn == _reservedPayer ? 0 : drawn;
+        long payer = NextPayer();
         var regular = new Transfer(payer, _accounts.Next(), 1 + draws.NextInt64(AmountMax), NextNonce(payer, 1));
-        Irregularity? kind = _earlier.Count > 0 && IsIrregular() ? (Irregularity)draws.NextInt64((long)Irregularity.Forged + 1) : null;
+        Irregularity? kind = _earlier.Count > 0 ? DrawIrregularity() : null;
         if (kind == Irregularity.Deployment && ContractDeployment.Room(_unsigned) is > 0 and int room)
         {
             byte[] code = new byte[Math.Min(room, 1 + draws.NextInt64(ContractKinds))];
@@ -79,12 +93,42 @@ internal sealed class DrawnTransactions(ExperimentDefinition experiment, SeededG
         transfer.Write(transaction);
         if (kind == Irregularity.Forged && _mayForge)
             MarkedSignatures.Forge(transaction);
-        if (kind == Irregularity.Invalid)
-            return;
-        if (_earlier.Count < RememberedMax)
-            _earlier.Add(transfer);
+        if (kind != Irregularity.Invalid)
+            Remember(_earlier, transfer);
+    }
+
+    private byte[] NextOf(MixSource mix)
+    {
+        Irregularity? kind = _earlierOfMix.Count > 0 ? DrawIrregularity() : null;
+        byte[] earlier = kind is null ? [] : _earlierOfMix[(int)draws.NextInt64(_earlierOfMix.Count)];
+        if (kind == Irregularity.Repeated)
+            return earlier;
+        long payer = kind == Irregularity.NonceReused ? Transfer.Read(earlier).From : NextPayer();
+        ulong nonce = kind == Irregularity.NonceReused ? Transfer.Read(earlier).Nonce
+            : NextNonce(payer, kind == Irregularity.NonceLeap ? 1 + draws.NextInt64(NonceLeapMax) : 1);
+        if (kind == Irregularity.Deployment)
+            return ContractDeployment.AsCall(payer, nonce, new byte[1 + draws.NextInt64(ContractKinds)], _size - _unsigned);
+        // About half of the accounts are below their initial balance, so with that minimum the order of reads and writes matters.
+        long amount = kind == Irregularity.LargeAmount ? draws.NextInt64(2 * LedgerSetup.InitialBalance) : 1 + draws.NextInt64(AmountMax);
+        mix.Draw(payer, (kind == Irregularity.Invalid ? -amount : amount, IsIrregular() ? LedgerSetup.InitialBalance : 0));
+        byte[] transaction = new byte[mix.Length];
+        mix.Write(transaction, nonce);
+        if (kind == Irregularity.Forged && _mayForge)
+            MarkedSignatures.Forge(transaction);
+        Remember(_earlierOfMix, transaction);
+        return transaction;
+    }
+
+    private long NextPayer() => _accounts.Next() is var drawn && drawn == _reservedPayer ? 0 : drawn;
+
+    private Irregularity? DrawIrregularity() => IsIrregular() ? (Irregularity)draws.NextInt64((long)Irregularity.Forged + 1) : null;
+
+    private void Remember<T>(List<T> earlier, T transaction)
+    {
+        if (earlier.Count < RememberedMax)
+            earlier.Add(transaction);
         else
-            _earlier[(int)draws.NextInt64(RememberedMax)] = transfer;
+            earlier[(int)draws.NextInt64(RememberedMax)] = transaction;
     }
 
     /// <summary>No account number is too high: endpoints refuse those, and a start takes one in its log for a wrong scenario.</summary>

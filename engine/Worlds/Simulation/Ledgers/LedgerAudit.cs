@@ -19,7 +19,8 @@ namespace Aurigraph.Simulation.Ledgers;
 /// <param name="kernel">Provides the time.</param>
 /// <param name="experiment">The experiment.</param>
 /// <param name="note">Takes a violation, or null for none.</param>
-internal sealed class LedgerAudit(Kernel kernel, ExperimentDefinition experiment, Action<string?> note) : INodeProbe
+/// <param name="calls">Executes and checks the calls.</param>
+internal sealed class LedgerAudit(Kernel kernel, ExperimentDefinition experiment, Action<string?> note, ApplicationAudit calls) : INodeProbe
 {
     /// <summary>The name of the property that concerns balances, outcomes and contracts.</summary>
     public const string Property = "ledger";
@@ -27,7 +28,7 @@ internal sealed class LedgerAudit(Kernel kernel, ExperimentDefinition experiment
     /// <summary>The name of the property that concerns archives.</summary>
     public const string ArchiveProperty = "archive";
 
-    private readonly PlainLedger _plain = new(LedgerSetup.AccountsOf(experiment));
+    private readonly PlainLedger _plain = new(LedgerSetup.AccountsOf(experiment), calls);
     private readonly Dictionary<BatchDigest, IReadOnlyList<TransactionGroup>> _closed = [];
     private readonly Dictionary<NodeId, (long Incarnation, long Sequence)> _lastBatches = [];
 
@@ -53,7 +54,8 @@ internal sealed class LedgerAudit(Kernel kernel, ExperimentDefinition experiment
                 note($"{Property}: the balances of {changed.Node} after entry {changed.Index} differ from the plain model");
                 break;
             case Executed executed when FactsOf(executed.Index) is { } facts:
-                note(WrongResult(executed, facts) ?? WrongContracts(executed.Node, executed.Index, executed.Contracts));
+                note(calls.Difference(executed) ?? WrongResult(executed, facts)
+                    ?? WrongContracts(executed.Node, executed.Index, executed.Contracts));
                 break;
             case SnapshotRestored { State: var state }:
                 OnState(nodeEvent.Node, state);
@@ -156,16 +158,11 @@ internal sealed class LedgerAudit(Kernel kernel, ExperimentDefinition experiment
             return [];
         }
         List<TransferResult> results = [];
-        foreach (TransactionGroup group in groups)
+        foreach (ReadOnlyMemory<byte> transaction in groups.SelectMany(group => group.Transactions()))
         {
-            int size = group.Content.Length / group.Count;
-            for (int at = 0; at < group.Content.Length; at += size)
-            {
-                ReadOnlySpan<byte> transaction = group.Content.Span.Slice(at, size);
-                if (experiment.Crypto.Scheme != SignatureScheme.None && MarkedSignatures.IsForged(transaction))
-                    note($"{Property}: entry {index} has a transaction with a forged signature");
-                results.Add(_plain.Execute(index.Value, transaction));
-            }
+            if (experiment.Crypto.Scheme != SignatureScheme.None && MarkedSignatures.IsForged(transaction.Span))
+                note($"{Property}: entry {index} has a transaction with a forged signature");
+            results.Add(_plain.Execute(index.Value, transaction.Span));
         }
         return [.. results];
     }

@@ -1,12 +1,14 @@
 using System.Buffers.Binary;
 using Aurigraph.Node.Ledger;
+using Aurigraph.Node.Transactions;
 
 namespace Aurigraph.Simulation.Ledgers;
 
 /// <summary>What transactions do to accounts, written as plainly as possible from the rules in the manual. It shares no logic with the
 /// ledger of a node, whose results are compared with it. Only the hash by which both sum up their balances is the same.</summary>
 /// <param name="accounts">The accounts.</param>
-internal sealed class PlainLedger(AccountSettings accounts)
+/// <param name="calls">Executes the calls, whose meaning only the application knows.</param>
+internal sealed class PlainLedger(AccountSettings accounts, ApplicationAudit calls)
 {
     private const ulong NonceWindow = 64;
     private const int RememberedTransfers = 8_192;
@@ -37,9 +39,14 @@ internal sealed class PlainLedger(AccountSettings accounts)
             AccountVersion payer = Latest(head.Payer);
             Change(head.Payer, payer with { Index = index, LastNonce = Math.Max(payer.LastNonce ?? 0, head.Nonce) });
         }
-        TransferOutcome outcome = Pay(index, head);
+        bool isCall = Call.IsMarked(transaction);
+        void Write(int account, long balance) => Change(account, Latest(account) with { Index = index, Balance = balance });
+        TransferOutcome outcome = isCall ? calls.Execute(index, transaction, account => Latest(account).Balance, Write) : Pay(index, head);
         if (outcome == TransferOutcome.NoTransfer)
-            _contracts.Add(Convert.ToHexString(transaction.Slice(Head.Size, head.CodeLength)));
+        {
+            ReadOnlySpan<byte> code = isCall ? ContractDeployment.CodeOf(transaction) : transaction.Slice(Head.Size, head.CodeLength);
+            _contracts.Add(Convert.ToHexString(code));
+        }
         _executed[key] = new Executed(head, outcome, ++_executions, index);
         return new TransferResult(outcome);
     }

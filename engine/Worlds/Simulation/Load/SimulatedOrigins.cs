@@ -1,6 +1,8 @@
+using Aurigraph.Applications.Mixes;
 using Aurigraph.Experiment;
 using Aurigraph.Node.Batches;
 using Aurigraph.Node.Events;
+using Aurigraph.Node.Transactions;
 using Aurigraph.Simulation.World;
 using Aurigraph.Units;
 using Aurigraph.Worlds.Clients;
@@ -10,6 +12,8 @@ namespace Aurigraph.Simulation.Load;
 /// <summary>The admitting nodes of a simulation, as its clients see them.</summary>
 internal sealed class SimulatedOrigins(SimulatedWorld world) : IClientNetwork
 {
+    private readonly SeededGenerator _kinds = new SeededGenerator(world.Experiment.Seed).Derive("kinds");
+
     /// <inheritdoc/>
     public Duration Latency => world.Experiment.Workload.ClientLatency;
 
@@ -48,8 +52,12 @@ internal sealed class SimulatedOrigins(SimulatedWorld world) : IClientNetwork
     public bool LeavesOut(TransactionGroup group) => false;
 
     /// <inheritdoc/>
-    public TransactionGroup Make(NodeId node, TransactionGroup group) =>
-        world.Full is { } full && group.Content.IsEmpty ? full.Fill(group) : group;
+    public TransactionGroup Make(NodeId node, TransactionGroup group)
+    {
+        if (world.Full is { } full)
+            return group.Content.IsEmpty ? full.Fill(group) : group;
+        return world.Experiment.Workload.Mix is { } mix && group.Shapes.IsEmpty ? WithShapes(group, mix) : group;
+    }
 
     /// <inheritdoc/>
     public void Send(NodeId node, TransactionGroup group)
@@ -65,6 +73,19 @@ internal sealed class SimulatedOrigins(SimulatedWorld world) : IClientNetwork
 
     /// <inheritdoc/>
     public void Refuse(NodeId node, TransactionGroup group) => Refuse(node, group, world.Gateways.FailingStream(node));
+
+    private TransactionGroup WithShapes(TransactionGroup group, TransactionMix mix)
+    {
+        long signature = world.Experiment.Crypto.SignatureSize.Bytes;
+        var shapes = new TransactionShape[group.Count];
+        for (int i = 0; i < shapes.Length; i++)
+        {
+            int kind = mix.DrawKind(_kinds);
+            shapes[i] = new TransactionShape(
+                (int)(mix.Kinds[kind].Size.Bytes + signature), kind == mix.TransferKind ? TransactionShape.Transfer : (byte)kind);
+        }
+        return new TransactionGroup(group.Scheduled.ToArray(), default, group.Submitter) { Attempt = group.Attempt, Shapes = shapes };
+    }
 
     private void Refuse(NodeId node, TransactionGroup group, SimulatedGateway? lost)
     {

@@ -39,6 +39,8 @@ internal sealed class RunWarnings(SimulatedWorld world, IReadOnlyList<ContainerF
             warnings.Add(new Warning("run.not-drained",
                 $"{Counted.With(inFlight, "transaction", "was", "were")} still in flight when the run ended."));
         }
+        if (world.Full?.Application.Warning is { } failed)
+            warnings.Add(failed);
         warnings.AddRange(world.Faults.Warnings);
         warnings.AddRange(world.Gateways.Lost.Where(lost => lost.Rejected > 0).Select(lost => new Warning("faults.gateway-lost",
             $"The gateway on {lost.Host} was lost after {NumberFormat.Span(lost.Seconds)}, so " +

@@ -97,7 +97,7 @@ internal sealed class StateReader(VirtualDisk disk, ICorePool cores, int node, i
             wakes.LookUpOnLoop(lookups, cpu);
             return true;
         }
-        double threads = model.ReadAhead * model.Parallelism;
+        double threads = model.ReadThreads;
         // A slowed disk stretches the waits for blocks, but not the work on cores.
         double busyNs = Math.Round(((cpu.Nanoseconds * disk.SpeedOf(onDisk)) + (blocks * model.ReadLatencyNs)) / threads);
         double clockNs = disk.ClockOf(onDisk);

@@ -142,7 +142,7 @@ internal sealed class VirtualStateStore : IStateStore
             _threads.Charge(NodeCost.CheckpointCopyPerByte, changed);
         double cost = meter.Cost(NodeCost.CheckpointConstant, 1) + (changed == 0 ? 0
             : model.Pages > 0 ? meter.Cost(NodeCost.CheckpointPerByte, changed)
-            : meter.Cost(NodeCost.StoreWritePerAccount, changed / model.StateBytesPerTransaction * model.ReadsPerTransaction));
+            : meter.Cost(NodeCost.StoreWritePerAccount, changed / model.StateBytesPerTransaction * model.WritesPerTransaction));
         _cores.SubmitJob(_threads.Index, WorkMeter.Time(cost), 1, staged);
     }
 

@@ -31,7 +31,8 @@ internal sealed class FullDetail
         (_world, Actors) = (world, actors);
         _draws = new SeededGenerator(Experiment.Seed).Derive("full detail");
         _transactions = new DrawnTransactions(Experiment, _draws.Derive("transactions"));
-        Ledger = new LedgerAudit(Kernel, Experiment, Note);
+        Application = new ApplicationAudit(Experiment, Note);
+        Ledger = new LedgerAudit(Kernel, Experiment, Note, Application);
         _readiness = new ReadinessAudit(world, Note);
         Kernel.Post(_readiness);
         if (Experiment.MustRecover)
@@ -39,6 +40,8 @@ internal sealed class FullDetail
         string[] properties = [DurabilityAudit.Property, LedgerAudit.Property, LedgerAudit.ArchiveProperty, ReadinessAudit.Property];
         foreach (string property in properties)
             Recorder.Audited.Add(property);
+        if (Experiment.Workload.Mix is not null)
+            Recorder.Audited.Add(ApplicationAudit.Property);
         if (RecipeClient.PayerOf(Experiment) is null)
             return;
         Client = new RecipeClient(world, Ledger, _draws.Derive("client"), Note);
@@ -60,6 +63,9 @@ internal sealed class FullDetail
 
     /// <summary>Compares the nodes with the plain model.</summary>
     public LedgerAudit Ledger { get; }
+
+    /// <summary>Checks the application.</summary>
+    public ApplicationAudit Application { get; }
 
     /// <summary>The client that follows the recipe; null if the experiment has none.</summary>
     public RecipeClient? Client { get; }

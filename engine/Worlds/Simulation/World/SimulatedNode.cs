@@ -52,6 +52,7 @@ internal sealed class SimulatedNode : IOperationTarget
     private ClientGate? _gate;
     private IncarnationProbe? _probe;
     private NodeEntry? _entry;
+    private readonly BatchTimes? _batchTimes;
     private int _starts;
     private VirtualTime? _crashedAt;
     private bool _isStoppedByDisk;
@@ -64,7 +65,7 @@ internal sealed class SimulatedNode : IOperationTarget
             settings = settings with { KeptOutcomes = budget.KeptOutcomes };
             LacksRoomForOutcomes = OutcomeMemory.Shortfall(parts.Experiment, budget) is not null;
         }
-        _settings = settings;
+        (_settings, _batchTimes) = (settings, parts.BatchTimes);
         Container = container;
         Index = index;
         (_kernel, _actors, _network) = (parts.Kernel, parts.Actors, parts.Network);
@@ -76,7 +77,7 @@ internal sealed class SimulatedNode : IOperationTarget
         (_threads, _driver) = (container.Loops.Count > 0 ? CreateThreads() : null, parts.Driver);
         if (_threads is not null && settings.IsOrigin)
         {
-            _socket = new ClientSocket(_threads.Loop, _experiment.Costs.MessagePerByteNs, settings.Origin.TransactionBytes, Admit);
+            _socket = new ClientSocket(_threads.Loop, _experiment.Costs.MessagePerByteNs, settings.Origin.MeanBytes, Admit);
             _path = parts.Traffic is null ? null : new ClientPath(parts, container, _threads, group => Receive(group));
             _openMax = _experiment.ModelsProcessMemory
                 ? parts.BudgetOf(container.Definition).OpenTransactions : settings.Origin.MempoolTransactions;
@@ -233,6 +234,8 @@ internal sealed class SimulatedNode : IOperationTarget
             {
                 Threads = _threads,
                 Driver = _driver,
+                Batches = _batchTimes,
+                LanesMax = Container.Store.Parallelism,
             },
             Memory = memory,
             Clock = Clock,

@@ -1,6 +1,7 @@
 using Aurigraph.Experiment;
 using Aurigraph.Node.Ports;
 using Aurigraph.Simulation.Actors;
+using Aurigraph.Simulation.Cores;
 using Aurigraph.Simulation.Load;
 using Aurigraph.Simulation.Network;
 using Aurigraph.Simulation.Peers;
@@ -44,6 +45,9 @@ internal sealed record WorldParts(
 
     /// <summary>The bodies on the disks of validators.</summary>
     public StoredBodies Bodies { get; } = new();
+
+    /// <inheritdoc cref="BatchTimes.Of"/>
+    public BatchTimes? BatchTimes { get; } = BatchTimes.Of(Experiment);
 
     /// <summary>The budget of each process of a container. It takes a pass over the deployment, so equal containers share one.</summary>
     public ProcessBudget BudgetOf(Container container)

@@ -6,7 +6,7 @@ using Aurigraph.Node.Ledger;
 namespace Aurigraph.Storage.Folders;
 
 /// <summary>The settings that give the bytes of a data folder their meaning, besides those of its <see cref="NodeIdentity"/>.</summary>
-/// <param name="TransactionSize">Bytes of a transaction without its signature. Bodies do not say where a transaction ends.</param>
+/// <param name="TransactionSize">Bytes of a plain transfer without its signature. Bodies do not say where one ends.</param>
 /// <param name="Crypto">The signatures.</param>
 /// <param name="Seed">The seed, from which the keys of the accounts follow.</param>
 /// <param name="Accounts">The accounts. A transfer to or from another one is not executed.</param>
@@ -17,7 +17,10 @@ public sealed record LedgerSettings(
     /// <summary>Returns whether a transaction has a valid signature by these settings; null if there are no signatures.</summary>
     public Func<ReadOnlyMemory<byte>, bool>? IsSigned { get; init; }
 
-    /// <summary>Bytes of a transaction with its signature.</summary>
+    /// <summary>The name and the version of the user's own application; empty for the built-in one, which a folder does not name.</summary>
+    public string Application { get; init; } = "";
+
+    /// <summary>Bytes of a plain transfer with its signature.</summary>
     internal long TransactionBytes => TransactionSize + Crypto.SignatureSize.Bytes;
 
     /// <summary>The value of <c>crypto.scheme</c>.</summary>
@@ -39,6 +42,8 @@ public sealed record LedgerSettings(
         yield return ("workload.accounts.count", Accounts.Count.ToString(CultureInfo.InvariantCulture));
         yield return ("consensus.protocol", Protocol.Name);
         yield return ("crypto.scheme", Scheme);
+        if (Application.Length > 0)
+            yield return (StoredSettings.ApplicationKey, Application);
         if (Crypto.Scheme != SignatureScheme.None)
             yield return ("seed", Seed.ToString(CultureInfo.InvariantCulture));
     }

@@ -18,7 +18,11 @@ namespace Aurigraph.Storage.Folders;
 /// <param name="engine">The engine that the node is to run with.</param>
 internal sealed class SettingsEvidence(StorePath path, LedgerSettings wanted, StateEngine engine)
 {
+    private bool? _mayHaveCalls;
+
     private StorePath LogFolder => path.Child(StorageProvider.LogFolder);
+
+    private bool MayHaveCalls => _mayHaveCalls ??= VersionsFile.Read(path)?.Promised >= PeerVersions.WithCalls;
 
     /// <summary>Checks all settings, for a folder that has recorded none.</summary>
     /// <exception cref="DataFolderException">The data contradicts one.</exception>
@@ -26,6 +30,8 @@ internal sealed class SettingsEvidence(StorePath path, LedgerSettings wanted, St
     {
         LogContents? log = Undamaged(ReadLog);
         StoredState?[] states = [StateOf(StateEngine.RocksDb), StateOf(StateEngine.LevelDb)];
+        if (!MayHaveCalls && (states.Any(state => state is not null) || log?.Entries.Any(entry => entry.Reference is not null) == true))
+            StoredSettings.RequireApplication(path, stored: "", wanted.Application);
         if (log is not null)
         {
             RequireProtocol(log);
@@ -76,7 +82,7 @@ internal sealed class SettingsEvidence(StorePath path, LedgerSettings wanted, St
     private ArchivedBatches ReadArchive()
     {
         StorePath folder = path.Child(StorageProvider.ArchiveFolder);
-        var batches = new ArchivedBatches(RequireSize);
+        var batches = new ArchivedBatches(batch => RequireSize(batch, log: null));
         var present = SegmentNumbers.In(folder);
         SegmentNumbers left = SegmentFolder.Read(folder, present, known: present, batches, []).Numbers;
         while (batches.Last is null && (left = left.Within(0, left.Last - 1)).Last > 0)
@@ -114,7 +120,7 @@ internal sealed class SettingsEvidence(StorePath path, LedgerSettings wanted, St
     {
         BatchReference[] batches = [.. log.Entries.Select(e => e.Reference).OfType<BatchReference>()];
         foreach (BatchReference batch in batches)
-            RequireSize(batch);
+            RequireSize(batch, log);
         StoredBody[] bodies = [.. batches.Select(b => log.Find(b.Id)).OfType<StoredBody>().Where(b => b.Address.Length > 0)];
         if (bodies.Length > 0)
             RequireSignature(Read(LogFolder, bodies[^1].Address));
@@ -124,24 +130,31 @@ internal sealed class SettingsEvidence(StorePath path, LedgerSettings wanted, St
             RequireAccounts(Read(LogFolder, body.Address));
     }
 
-    private void RequireSize(BatchReference batch)
+    /// <summary>Calls have their own sizes, so only its body can show that a batch with some is wrong.</summary>
+    private bool FitsWithCalls(BatchReference batch, LogContents? log) => MayHaveCalls
+        && (log?.Find(batch.Id) is not { Address.Length: > 0 } body
+            || new TransactionRanges(Read(LogFolder, body.Address), (int)wanted.TransactionBytes).Measure() == (batch.Count, batch.Bytes));
+
+    private void RequireSize(BatchReference batch, LogContents? log)
     {
-        if (batch.Bytes != batch.Count * wanted.TransactionBytes)
+        if (batch.Bytes != batch.Count * wanted.TransactionBytes && !FitsWithCalls(batch, log))
             throw Refusal($"the stored transactions have {batch.Bytes / batch.Count} bytes each, but `workload.transactionSize: "
                 + $"{wanted.TransactionSize}B` and `crypto.scheme: {wanted.Scheme}` make {wanted.TransactionBytes}");
     }
 
     private void RequireSignature(byte[] body)
     {
-        if (wanted.IsSigned is { } isSigned && !isSigned(body.AsMemory(0, (int)wanted.TransactionBytes)))
+        if (new TransactionRanges(body, (int)wanted.TransactionBytes).Measure().Bytes != body.Length)
+            throw Refusal($"the stored transactions do not have the size of `workload.transactionSize: {wanted.TransactionSize}B`");
+        if (wanted.IsSigned is { } isSigned && !isSigned(body.AsMemory(0, Call.LengthOfFirst(body, (int)wanted.TransactionBytes))))
             throw Refusal($"the stored transactions were not signed with `crypto.scheme: {wanted.Scheme}` and `seed: {wanted.Seed}`");
     }
 
     private void RequireAccounts(byte[] body)
     {
-        for (int at = 0; at < body.Length; at += (int)wanted.TransactionBytes)
+        foreach (Range range in new TransactionRanges(body, (int)wanted.TransactionBytes))
         {
-            var transfer = Transfer.Read(body.AsSpan(at));
+            var transfer = Transfer.Read(body.AsSpan(range));
             long highest = Math.Max(transfer.From, transfer.To);
             if (highest >= wanted.Accounts.Count)
                 throw OtherAccounts($"the log has a transfer of account {highest}");

@@ -1,5 +1,6 @@
 using System.Globalization;
 using System.Text;
+using Aurigraph.Applications.Mixes;
 using Aurigraph.Experiment;
 using Aurigraph.Storage.Segments;
 using Aurigraph.Units;
@@ -10,6 +11,9 @@ namespace Aurigraph.Storage.Folders;
 /// value on each line, and then their checksum. Release 0.2.0 overlooks the file, so it still opens the folder.</summary>
 public static class StoredSettings
 {
+    /// <summary>The key of <see cref="LedgerSettings.Application"/>.</summary>
+    internal const string ApplicationKey = "application";
+
     private const string FileName = "settings";
     private const string EngineKey = "storage.engine";
     private const string Separator = ": ";
@@ -53,12 +57,25 @@ public static class StoredSettings
             new SettingsEvidence(path, ledger, settings.Engine).RequireMatch();
             return;
         }
+        RequireApplication(path, recorded.GetValueOrDefault(ApplicationKey, ""), ledger.Application);
         (string Key, string Value)[] changed = [.. ledger.Values().Where(v => recorded.GetValueOrDefault(v.Key, v.Value) != v.Value)];
         if (changed.Length > 0)
             throw Refusal(path, $"the folder was written with {Listed(changed.Select(c => (c.Key, recorded[c.Key])))}, "
                 + $"but the scenario has {Listed(changed)}");
         if (recorded.GetValueOrDefault(EngineKey) != NameOf(settings.Engine))
             new SettingsEvidence(path, ledger, settings.Engine).RequireState();
+    }
+
+    /// <summary>Checks the application of a folder. Both are as in <see cref="LedgerSettings.Application"/>.</summary>
+    /// <exception cref="DataFolderException">They differ.</exception>
+    internal static void RequireApplication(StorePath path, string stored, string wanted)
+    {
+        static string Words(string application) =>
+            application.Split(' ') is [var name, var version] ? $"version {version} of `{name}`" : $"the built-in `{Payments.OwnName}`";
+        if (stored != wanted)
+            throw new DataFolderException(FolderError.OtherSettings, path,
+                $"the folder belongs to another application: it was written by {Words(stored)}, but the scenario runs {Words(wanted)}",
+                "Run the program and the `application` that wrote it, or give this network new data folders");
     }
 
     /// <summary>The error for a folder whose data would mean something else with the settings of the scenario.</summary>

@@ -28,7 +28,7 @@ internal static class BalanceLayout
                 database.Load(new InitialRows(Math.Min(rowsAtStart, accounts.Count), accounts.InitialBalance, rowSize));
             return mark;
         }
-        if (mark.Accounts != accounts)
+        if (!accounts.Matches(mark.Accounts))
             throw OfOtherAccounts(folder, mark.Accounts, accounts);
         DropRows(database, AccountKey.First, AccountKey.Of(mark.Generation, 0));
         DropRows(database, AccountKey.EndOf(mark.Generation), AccountKey.End);
@@ -46,7 +46,7 @@ internal static class BalanceLayout
             DropRows(database, AccountKey.First, AccountKey.End);
             return;
         }
-        if (mark.Accounts != accounts)
+        if (!accounts.Matches(mark.Accounts))
             throw OfOtherAccounts(folder, mark.Accounts, accounts);
         database.ClearNow(PageKey.First, PageKey.End);
         var pages = new PageWriter(database, accounts);

@@ -1,4 +1,5 @@
 using System.Text.Json.Nodes;
+using Aurigraph.Applications.Mixes;
 using Aurigraph.Live.Endpoints.Replies;
 using Aurigraph.Live.Endpoints.Serving;
 using Aurigraph.Live.Nodes;
@@ -58,6 +59,8 @@ internal static class InfoEndpoint
                 ["transaction_bytes"] = identity.TransactionSize,
                 ["signature_bytes"] = identity.SignatureSize,
                 ["contract_bytes"] = ContractDeployment.Room(identity.TransactionSize),
+                ["call_bytes"] = identity.Calls.BytesMax,
+                ["application"] = identity.Calls.Application?.Name ?? Payments.OwnName,
                 ["nonces"] = identity.NonceRule,
                 ["outcomes_kept"] = identity.KeptOutcomes,
                 ["batch_streams"] = BatchStreamsOf(context),

@@ -31,6 +31,9 @@ internal sealed record KnownTransaction(string Id, string Status, ReadOnlyMemory
     /// <summary>Its first bytes. Payee and amount mean nothing in a deployment.</summary>
     public Transfer Head => Transfer.Read(Bytes.Span);
 
+    /// <summary>Whether it has a payee and an amount.</summary>
+    public bool IsTransfer => Head.To >= 0;
+
     /// <summary>The hash of the code that it deploys; null for a transfer.</summary>
     public string? ContractHash => ContractDeployment.CodeOf(Bytes.Span) is { IsEmpty: false } code ? ContractStore.HashOf(code) : null;
 }

@@ -15,6 +15,9 @@ internal static class SubmissionBody
     /// <summary>The type of a transaction that names none.</summary>
     public const string TransferType = "TRANSFER";
 
+    /// <summary>The type of any other call. Only replies have it, because a call is submitted as raw bytes.</summary>
+    public const string CallType = "CALL";
+
     /// <summary>The type of a transaction that deploys a contract.</summary>
     public const string DeploymentType = "SMART_CONTRACT";
 
@@ -44,8 +47,12 @@ internal static class SubmissionBody
         int size = identity.TransactionSize + identity.SignatureSize;
         string expected =
             $"{size} bytes in Base64: {identity.TransactionSize} of the transaction, {identity.SignatureSize} of its signature";
-        return Checked(Base64Of(raw, size) ?? throw Wrong("raw", "it is not Base64 of the expected length", expected), identity);
+        byte[]? bytes = Base64Of(raw, size) ?? CallOf(raw);
+        return Checked(bytes ?? throw Wrong("raw", "it is not Base64 of the expected length", expected), identity);
     }
+
+    private static byte[]? CallOf(JsonElement raw) =>
+        raw.ValueKind == JsonValueKind.String && raw.TryGetBytesFromBase64(out byte[]? bytes) && IsCall(bytes) ? bytes : null;
 
     private static byte[] OfMembers(JsonElement body, NodeIdentity identity)
     {

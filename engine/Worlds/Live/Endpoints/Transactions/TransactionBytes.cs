@@ -14,7 +14,7 @@ internal static class TransactionBytes
     public static byte[] Checked(byte[] transaction, NodeIdentity identity)
     {
         int size = identity.TransactionSize + identity.SignatureSize;
-        if (transaction.Length != size)
+        if (transaction.Length != size && !IsCall(transaction))
             throw Wrong("raw", $"it has {transaction.Length} bytes",
                 $"{size} bytes: {identity.TransactionSize} of the transaction, {identity.SignatureSize} of its signature");
         return FaultOf(transaction, identity) is { } fault ? throw Wrong("raw", fault.Error, fault.Expected) : transaction;
@@ -24,8 +24,12 @@ internal static class TransactionBytes
     /// check.</summary>
     public static (string Error, string Expected)? FaultOf(ReadOnlySpan<byte> transaction, NodeIdentity identity)
     {
+        if (Call.IsMarked(transaction))
+            return identity.Calls.FaultOf(transaction);
         var transfer = Transfer.Read(transaction);
         bool deploys = ContractDeployment.IsMarked(transaction);
+        if (!deploys && WithoutTransfers(identity) is { } other)
+            return other;
         if ((ulong)transfer.From >= (ulong)identity.Accounts || (!deploys && (ulong)transfer.To >= (ulong)identity.Accounts))
             return ("an account is out of range", $"accounts from 0 to {identity.Accounts - 1}");
         if (deploys && ContractDeployment.CodeOf(transaction[..identity.TransactionSize]).IsEmpty)
@@ -36,6 +40,8 @@ internal static class TransactionBytes
     /// <summary>Assembles a transfer.</summary>
     public static byte[] OfTransfer(ulong from, ulong to, ulong amount, ulong? nonce, ReadOnlySpan<byte> signature, NodeIdentity identity)
     {
+        if (WithoutTransfers(identity) is var (error, expected))
+            throw Wrong(null, error, expected);
         Transfer transfer = new(
             Within("fromAddress", from, identity.Accounts - 1), Within("toAddress", to, identity.Accounts - 1),
             Within("amount", amount, long.MaxValue), NonceOf(nonce, identity));
@@ -49,14 +55,25 @@ internal static class TransactionBytes
         ulong from, ReadOnlySpan<byte> code, ulong? nonce, ReadOnlySpan<byte> signature, NodeIdentity identity, string codeField = "code")
     {
         long deployer = Within("fromAddress", from, identity.Accounts - 1);
-        int room = ContractDeployment.Room(identity.TransactionSize);
-        if (code.IsEmpty || code.Length > room)
-            throw Wrong(codeField, $"the code has {code.Length} bytes", $"at least 1 byte and at most {room}: `workload.transactionSize` "
-                + $"less {Transfer.MinSize}, and never more than {ContractDeployment.CodeBytesMax}");
+        if (code.IsEmpty || code.Length > CodeBytesMax(identity))
+            throw Wrong(codeField, $"the code has {code.Length} bytes", $"at least 1 byte and at most {CodeBytesMax(identity)}");
         byte[] transaction = EndingWith(signature, identity);
+        if (code.Length > ContractDeployment.Room(identity.TransactionSize))
+        {
+            byte[] call = ContractDeployment.AsCall(deployer, NonceOf(nonce, identity), code, signature.Length);
+            signature.CopyTo(call.AsSpan(^signature.Length));
+            return call;
+        }
         ContractDeployment.Write(transaction.AsSpan(0, identity.TransactionSize), deployer, NonceOf(nonce, identity), code);
         return transaction;
     }
+
+    /// <summary>The most bytes of code that a deployment can have.</summary>
+    public static int CodeBytesMax(NodeIdentity identity) =>
+        Math.Max(ContractDeployment.Room(identity.TransactionSize), identity.Calls.CodeBytesMax);
+
+    /// <summary>Whether any bytes begin like a call.</summary>
+    public static bool IsCall(ReadOnlySpan<byte> bytes) => bytes.Length >= Transfer.MinSize && Call.IsMarked(bytes);
 
     /// <summary>Whether the client must choose the nonce. A random one could not be signed, or would make later ones too old.</summary>
     public static bool NeedsNonce(NodeIdentity identity) => identity.SignatureSize > 0 || identity.OrdersNonces;
@@ -64,6 +81,10 @@ internal static class TransactionBytes
     /// <summary>Returns the refusal of a request, or of one of its fields.</summary>
     public static RequestRefusedException Wrong(string? field, string error, string expected) =>
         new(new Refusal(StatusCodes.Status400BadRequest, field is null ? error : $"{field}: {error}", expected, field));
+
+    private static (string Error, string Expected)? WithoutTransfers(NodeIdentity identity) => identity.Calls.Application is { } own
+        ? ($"this network runs the application {own.Name}, which has no plain transfers", "a call of that application, as raw bytes")
+        : null;
 
     private static long Within(string field, ulong value, long max) =>
         value <= (ulong)max ? (long)value : throw Wrong(field, "it is not a number in this range", $"a whole number from 0 to {max}");

@@ -2,7 +2,6 @@ using System.Diagnostics;
 using System.Globalization;
 using System.Security.Cryptography;
 using System.Text;
-using Aurigraph.Experiment;
 using Aurigraph.Live.Endpoints.Connections;
 using Aurigraph.Live.Endpoints.Replies;
 using Aurigraph.Live.Endpoints.Serving;
@@ -30,6 +29,7 @@ internal sealed class TransactionIntake(EndpointContext context)
     private const int IdLength = 32;
 
     private readonly RejectionPace _pace = new(context.Settings.Clock);
+    private readonly VersionCheck _versions = new(context.View);
 
     /// <summary>Returns the ID of a transaction.</summary>
     public static string IdOf(ReadOnlySpan<byte> transaction) => Convert.ToHexStringLower(SHA256.HashData(transaction))[..IdLength];
@@ -52,6 +52,9 @@ internal sealed class TransactionIntake(EndpointContext context)
     {
         if (ContractDeployment.IsMarked(transaction))
             RequireDeployable(ContractDeployment.CodeOf(transaction));
+        // The load driver may start right after a new network. The node holds its calls until the version is agreed.
+        if (Call.IsMarked(transaction) && !http.Request.Headers.ContainsKey(DueHeader) && _versions.RefusalOfCalls() is { } early)
+            throw new RequestRefusedException(early);
         RequireLeader(transaction, http.Request);
         using Activity? span = context.Traces.Begin(http.Request);
         SubmissionOutcome outcome = await OfferAsync(transaction, http).ConfigureAwait(false);
@@ -115,11 +118,8 @@ internal sealed class TransactionIntake(EndpointContext context)
     /// <summary>Every deployment of a client passes here before it is ordered.</summary>
     private void RequireDeployable(ReadOnlySpan<byte> code)
     {
-        if (context.View.Read().Protocol is { StateVersion: < ProtocolVersions.WithContracts and var version })
-            throw new RequestRefusedException(new Refusal(StatusCodes.Status503ServiceUnavailable,
-                $"contracts need protocol version {ProtocolVersions.WithContracts} on all nodes, but the network uses version {version}",
-                "send it again when all nodes run, with a release that has contracts and without `live.protocolVersion`; "
-                + "protocol.waitingFor in /api/v11/info of a validator names those that are missing", Reason: "version"));
+        if (_versions.RefusalOfContracts() is { } early)
+            throw new RequestRefusedException(early);
         if (context.Settings.Contracts() is { } stored && !stored.CanHold(code))
             throw new RequestRefusedException(new Refusal(StatusCodes.Status507InsufficientStorage,
                 $"the ledger has no room for this code: it holds {stored.Count} contracts with {stored.Bytes} bytes",

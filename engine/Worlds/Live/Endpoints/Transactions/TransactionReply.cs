@@ -16,9 +16,10 @@ internal static class TransactionReply
         reply.WriteString("id"u8, known.Id);
         reply.WriteString("txHash"u8, Convert.ToHexStringLower(SHA256.HashData(known.Bytes.Span)));
         reply.WriteString("status"u8, known.Status);
-        reply.WriteString("transactionType"u8, contract is null ? SubmissionBody.TransferType : SubmissionBody.DeploymentType);
+        reply.WriteString("transactionType"u8,
+            known.IsTransfer ? SubmissionBody.TransferType : contract is null ? SubmissionBody.CallType : SubmissionBody.DeploymentType);
         reply.WriteString("fromAddress"u8, known.Head.From.ToString());
-        if (contract is null)
+        if (known.IsTransfer)
         {
             reply.WriteString("toAddress"u8, known.Head.To.ToString());
             reply.WriteNumber("amount"u8, known.Head.Amount);

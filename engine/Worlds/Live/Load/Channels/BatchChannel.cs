@@ -1,8 +1,9 @@
+using System.Buffers;
 using System.Collections.Concurrent;
 using System.Net.Http;
 using System.Runtime.InteropServices;
-using Aurigraph.Experiment;
 using Aurigraph.Node.Ports;
+using Aurigraph.Node.Transactions;
 using Aurigraph.V11;
 using Google.Protobuf;
 using Grpc.Core;
@@ -13,7 +14,7 @@ namespace Aurigraph.Live.Load.Channels;
 
 /// <summary>Speaks <c>grpc-batch</c>, with so many calls of <c>SubmitBatches</c> at a time.</summary>
 internal sealed class BatchChannel(PublicEndpoint endpoint, IChannelEvents events, GrpcChannel grpc, int streams)
-    : PublicChannel(endpoint, events, grpc, ClientTraffic.Fitting(ClientProtocol.GrpcBatch, endpoint.Size), streams)
+    : PublicChannel(endpoint, events, grpc, perMessage: int.MaxValue, streams)
 {
     /// <summary>A node ends a stream after a minute of silence.</summary>
     private static readonly TimeSpan KeepAlive = TimeSpan.FromSeconds(20);
@@ -47,31 +48,33 @@ internal sealed class BatchChannel(PublicEndpoint endpoint, IChannelEvents event
                 Enqueue(batch, _dealt++);
             return;
         }
-        foreach (IGrouping<int, int> places in Enumerable.Range(0, submission.Due.Length).GroupBy(place => StreamOf(submission, place)))
+        ReadOnlyMemory<byte>[] all =
+            Array.ConvertAll(new TransactionRanges(submission.Content.Span, Size).ToArray(), range => submission.Content[range]);
+        foreach (IGrouping<int, int> places in Enumerable.Range(0, all.Length).GroupBy(place => StreamOf(all[place].Span)))
         {
-            foreach (Message batch in Cut(Pick(submission, [.. places])))
+            foreach (Message batch in Cut(Pick(submission, all, [.. places])))
                 Enqueue(batch, places.Key);
         }
     }
 
     /// <summary>The payers of one node are evenly spaced, so a plain remainder could leave streams empty. This is Knuth's multiplicative
     /// hash.</summary>
-    private int StreamOf(Message submission, int place)
+    private int StreamOf(ReadOnlySpan<byte> transaction)
     {
-        uint hash = unchecked((uint)Transfer.Read(submission.Content.Span[(place * Size)..]).From * 2_654_435_769);
+        uint hash = unchecked((uint)Transfer.Read(transaction).From * 2_654_435_769);
         return (int)((ulong)hash * (ulong)_open.Length >> 32);
     }
 
-    private Message Pick(Message submission, int[] places)
+    private static Message Pick(Message submission, ReadOnlyMemory<byte>[] all, int[] places)
     {
         long[] due = new long[places.Length];
-        byte[] content = new byte[places.Length * Size];
+        ArrayBufferWriter<byte> content = new(places.Sum(place => all[place].Length));
         for (int i = 0; i < places.Length; i++)
         {
             due[i] = submission.Due.Span[places[i]];
-            submission.Content.Slice(places[i] * Size, Size).CopyTo(content.AsMemory(i * Size));
+            content.Write(all[places[i]].Span);
         }
-        return submission with { Due = due, Content = content, Places = places };
+        return submission with { Due = due, Content = content.WrittenMemory, Places = places };
     }
 
     private Task[] Start(int stream, CancellationToken ends)

@@ -1,6 +1,7 @@
 using System.Diagnostics.CodeAnalysis;
 using System.Threading.Channels;
 using Aurigraph.Experiment;
+using Aurigraph.Node.Transactions;
 
 namespace Aurigraph.Live.Load.Channels;
 
@@ -27,7 +28,7 @@ internal abstract class PublicChannel(PublicEndpoint endpoint, IChannelEvents ev
 
     protected IChannelEvents Events => events;
 
-    /// <summary>The size of a transaction with its signature, in bytes.</summary>
+    /// <summary>The size of a plain transfer with its signature, in bytes.</summary>
     protected int Size => endpoint.Size;
 
     /// <summary>Whether the transfers of a payer must share a queue. With ordered nonces, one that is overtaken would be too old.</summary>
@@ -52,7 +53,8 @@ internal abstract class PublicChannel(PublicEndpoint endpoint, IChannelEvents ev
     /// <inheritdoc/>
     public bool TrySubmit(Submission submission, byte[] frame)
     {
-        Deal(new Message(submission.Number, 0, submission.Scheduled, frame.AsMemory(^(submission.Count * Size))));
+        int head = ClientFrames.SubmitHeader + (submission.Count * sizeof(long));
+        Deal(new Message(submission.Number, 0, submission.Scheduled, frame.AsMemory(head)));
         return true;
     }
 
@@ -75,13 +77,11 @@ internal abstract class PublicChannel(PublicEndpoint endpoint, IChannelEvents ev
     /// <summary>Cuts transactions into messages that a node reads.</summary>
     protected IEnumerable<Message> Cut(Message whole)
     {
-        for (int first = 0; first < whole.Due.Length; first += perMessage)
+        for (int first = 0, at = 0; first < whole.Due.Length;)
         {
-            int count = Math.Min(perMessage, whole.Due.Length - first);
-            yield return whole with
-            {
-                First = first, Due = whole.Due.Slice(first, count), Content = whole.Content.Slice(first * Size, count * Size),
-            };
+            (int count, int bytes) = Fitting(whole.Content.Span[at..]);
+            yield return whole with { First = first, Due = whole.Due.Slice(first, count), Content = whole.Content.Slice(at, bytes) };
+            (first, at) = (first + count, at + bytes);
         }
     }
 
@@ -97,6 +97,20 @@ internal abstract class PublicChannel(PublicEndpoint endpoint, IChannelEvents ev
         Message next = await _waiting[worker % lanes].Reader.ReadAsync(ends).ConfigureAwait(false);
         Interlocked.Add(ref _room, next.Due.Length);
         return next;
+    }
+
+    /// <summary>The number and the bytes of the first transactions that fit into a message with their due times; at least one.</summary>
+    private (int Count, int Bytes) Fitting(ReadOnlySpan<byte> transactions)
+    {
+        const int RoomBytes = ClientTraffic.MessageBytesMax - ClientTraffic.FieldBytes;
+        (int count, int bytes) = (0, 0);
+        foreach (Range next in new TransactionRanges(transactions, Size))
+        {
+            if (count == perMessage || (count > 0 && next.End.Value + ((count + 1) * sizeof(long)) > RoomBytes))
+                break;
+            (count, bytes) = (count + 1, next.End.Value);
+        }
+        return (count, bytes);
     }
 
     private async Task RunAsync()

@@ -70,8 +70,7 @@ internal sealed class DrivenOrigins(
     }
 
     /// <inheritdoc/>
-    public TransactionGroup Make(NodeId node, TransactionGroup group) =>
-        new(group.Scheduled.ToArray(), drivers[node].MakeContent(group.Count), group.Submitter);
+    public TransactionGroup Make(NodeId node, TransactionGroup group) => drivers[node].Fill(group);
 
     /// <inheritdoc/>
     public void Send(NodeId node, TransactionGroup group)

@@ -3,6 +3,7 @@ using System.Security.Cryptography;
 using System.Text;
 using Aurigraph.Consensus;
 using Aurigraph.Experiment;
+using Aurigraph.Worlds;
 
 namespace Aurigraph.Live.Network.Agreement;
 
@@ -29,6 +30,7 @@ public static class NetworkTerms
         ("`storage.nonces`", e => $"{e.Storage.Nonces}"),
         ("`storage.state`, `storage.engine` or whole checkpoints", e => $"{e.Storage.IsOnDisk} {e.Storage.WritesWholeCheckpoints}"),
         ("the slowdown", e => $"{e.Live.Slowdown:R}"),
+        ("`application` or its version", e => $"{LedgerSetup.ApplicationOf(e)}"),
     ];
 
     /// <summary>Computes the digest of a scenario: <see cref="SocketNetworkOptions.DigestSize"/> bytes.</summary>

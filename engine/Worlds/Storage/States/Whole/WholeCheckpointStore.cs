@@ -44,7 +44,7 @@ internal sealed class WholeCheckpointStore : IWholeCheckpoints, IDisposable
         _accounts = settings.WholeAccounts!;
         if (WholeMark.In(database, folder) is { } mark)
         {
-            if (mark.Accounts != _accounts)
+            if (!_accounts.Matches(mark.Accounts))
                 throw BalanceLayout.OfOtherAccounts(folder, mark.Accounts, _accounts);
             _current = (mark, DatabaseStateStore.Recover(database, folder)
                 ?? throw new CorruptStoreException(folder, 0, "the state store is damaged: it has accounts, but no state"));

@@ -1,0 +1,46 @@
+using Aurigraph.Node.Batches;
+using Aurigraph.Units;
+
+namespace Aurigraph.Node.Admission;
+
+/// <summary>Keeps calls out of the log until all nodes can read them. A new network agrees on its version a moment after it starts, so
+/// the first calls wait, and later transactions wait behind them. If no agreement comes, calls are refused from then on, and hold up no
+/// transfer. Pure.</summary>
+/// <param name="isAgreed">Whether the network uses a version with calls. Once true, it stays true.</param>
+internal sealed class VersionWait(Func<bool> isAgreed)
+{
+    /// <summary>Five seconds at full speed.</summary>
+    private const int ChecksMax = 500;
+
+    // The mempool bounds them.
+    private readonly List<TransactionGroup> _held = [];
+    private int _checks;
+
+    /// <summary>The time between two calls of <see cref="Release"/> at full speed.</summary>
+    public static Duration Interval { get; } = Duration.FromMilliseconds(10);
+
+    /// <summary>The number of groups that wait.</summary>
+    public int Count => _held.Count;
+
+    /// <summary>Whether a group may enter the log now.</summary>
+    public bool Allows(TransactionGroup group) => group.Shapes.IsEmpty || isAgreed();
+
+    /// <summary>Keeps a group if it must wait, and returns whether it must.</summary>
+    public bool TryHold(TransactionGroup group)
+    {
+        if (_held.Count == 0 && (_checks >= ChecksMax || Allows(group)))
+            return false;
+        _held.Add(group);
+        return true;
+    }
+
+    /// <summary>Returns all groups in their order once the wait is over, and none before.</summary>
+    public TransactionGroup[] Release()
+    {
+        if (++_checks < ChecksMax && !isAgreed())
+            return [];
+        TransactionGroup[] released = [.. _held];
+        _held.Clear();
+        return released;
+    }
+}

@@ -1,0 +1,112 @@
+using Aurigraph.Applications;
+using Aurigraph.Applications.Mixes;
+using Aurigraph.Experiment;
+using Aurigraph.Measurement;
+using Aurigraph.Node.Events;
+using Aurigraph.Node.Ledger;
+using Aurigraph.Node.Transactions;
+using Aurigraph.Units;
+
+namespace Aurigraph.Simulation.Ledgers;
+
+/// <summary>Runs the application for the <see cref="PlainLedger"/>, one call after the other, and checks its invariant. For the user's own
+/// application, it also finds the first call to which a node gives another result.</summary>
+/// <param name="experiment">The experiment.</param>
+/// <param name="note">Takes a violation.</param>
+internal sealed class ApplicationAudit(ExperimentDefinition experiment, Action<string?> note)
+{
+    /// <summary>The name of the safety property.</summary>
+    public const string Property = "application";
+
+    private const int ShownNumbersMax = 4;
+
+    private readonly IApplication _application = experiment.Application ?? new Payments(experiment.Workload.Mix);
+    private readonly AccountValues _before = new(), _after = new();
+
+    // For each entry, the effects of its executed calls, in their order.
+    private readonly Dictionary<long, List<ulong>> _effects = [];
+    private long _failures;
+    private string? _firstFailure;
+
+    /// <summary>Says that the user's own application has thrown or has used an account that it did not name; null if it has not.</summary>
+    public Warning? Warning => experiment.Application is null || _firstFailure is null ? null : new Warning("application.failed",
+        $"{Counted.Of(_failures, "transaction")} failed in the application and changed nothing. The first was {_firstFailure}");
+
+    /// <summary>Executes a call.</summary>
+    /// <param name="index">Its entry.</param>
+    /// <param name="bytes">The whole transaction.</param>
+    /// <param name="read">Returns the balance of an account.</param>
+    /// <param name="write">Changes the balance of an account.</param>
+    public TransferOutcome Execute(long index, ReadOnlySpan<byte> bytes, Func<int, long> read, Action<int, long> write)
+    {
+        TransferOutcome outcome = !Call.TryRead(bytes, experiment.Workload.Accounts.Count, out Transaction call) ? TransferOutcome.Invalid
+            : call.Kind == Call.DeploymentKind ? TransferOutcome.NoTransfer : Run(index, call, read);
+        ulong effect = (ulong)outcome;
+        foreach (int account in outcome == TransferOutcome.Applied ? call.Writes : [])
+        {
+            write(account, _after[account]);
+            effect = StableHash.Mix(effect, _after[account]);
+        }
+        _effects.TryAdd(index, []);
+        _effects[index].Add(effect);
+        if (outcome == TransferOutcome.Applied)
+            note(BrokenInvariant(index, call));
+        return outcome;
+    }
+
+    /// <summary>Names the first call of an entry whose effect on a node differs from its effect here; null if none does.</summary>
+    public string? Difference(Executed executed)
+    {
+        if (executed.Effects.IsEmpty || !_effects.TryGetValue(executed.Index.Value, out List<ulong>? effects))
+            return null;
+        int position = executed.Effects.Span.CommonPrefixLength([.. effects]);
+        if (position == effects.Count || effects.Count != executed.Effects.Length)
+            return null;
+        Range range = new TransactionRanges(executed.Content.Span, executed.Size).ToArray()[position];
+        string which = Call.TryRead(executed.Content.Span[range], long.MaxValue, out Transaction call) ? Words(call) : "no call";
+        return $"{Property}: {executed.Node} gets another result than the plain model for transaction {position + 1} of entry "
+            + $"{executed.Index}, {which}. Execute must depend only on the transaction and its accounts: not on a clock, on random "
+            + "numbers or on state of its own";
+    }
+
+    private TransferOutcome Run(long index, in Transaction call, Func<int, long> read)
+    {
+        int[] accounts = [.. call.Writes, .. call.Reads];
+        long[] values = [.. accounts.Select(read)];
+        values.CopyTo(_before.Open(call));
+        values.CopyTo(_after.Open(call));
+        if (_after.Run(_application, call))
+            return TransferOutcome.Applied;
+        if (_after.Failure is not { } failure)
+            return TransferOutcome.Uncovered;
+        _failures++;
+        _firstFailure ??= $"{Words(call)} in entry {index}: {failure.GetType().Name}: {failure.Message}";
+        return TransferOutcome.Invalid;
+    }
+
+    private string? BrokenInvariant(long index, in Transaction call)
+    {
+        string how = "is broken";
+        try
+        {
+            if (_application.InvariantHolds(call, _before, _after))
+                return null;
+        }
+        catch (Exception thrown) when (thrown is not OutOfMemoryException)
+        {
+            how = $"throws {thrown.GetType().Name} ({thrown.Message})";
+        }
+        IEnumerable<string> changes = call.Writes.ToArray().Distinct().Select(a => $"account {a} from {_before[a]} to {_after[a]}");
+        return $"{Property}: the invariant of {_application.Name} {how} after {Words(call)} in entry {index}, which changes "
+            + string.Join(", ", changes.DefaultIfEmpty("nothing"));
+    }
+
+    private string Words(in Transaction call)
+    {
+        long[] numbers = new long[Math.Min(ShownNumbersMax, call.Data.Length / sizeof(long))];
+        for (int i = 0; i < numbers.Length; i++)
+            numbers[i] = call.Number(i);
+        return $"`{_application.Kinds.ElementAtOrDefault(call.Kind)}` (writes [{string.Join(", ", call.Writes.ToArray())}], "
+            + $"reads [{string.Join(", ", call.Reads.ToArray())}], numbers [{string.Join(", ", numbers)}])";
+    }
+}

@@ -1,0 +1,33 @@
+using Aurigraph.Applications.Mixes;
+using Aurigraph.Scenarios.Keys;
+using Aurigraph.Scenarios.Shapes;
+using Aurigraph.Units;
+
+namespace Aurigraph.Scenarios.Building;
+
+/// <summary>Builds the mix from the values of <c>workload</c>.</summary>
+internal static class MixBuilder
+{
+    /// <summary>The stated kinds; perhaps none.</summary>
+    public static IReadOnlyList<ListItem<KeyValues>> ItemsOf(KeyValues workload) => workload.GetOr(MixKeys.Mix, null) ?? [];
+
+    /// <summary>Null without kinds. Shares that were rounded, such as three of 33.3 %, are scaled to add up exactly.</summary>
+    public static TransactionMix? Build(KeyValues workload)
+    {
+        ByteCount size = workload.Get(WorkloadKeys.TransactionSize);
+        double sum = ItemsOf(workload).Sum(item => item.Value.Get(MixKeys.Share));
+        TransactionKind[] kinds = [.. ItemsOf(workload).Select(item => KindOf(item.Value, size, sum > 0 ? sum : 1))];
+        int plain = Array.FindIndex(kinds, kind => kind.IsTransferOf(size));
+        return kinds.Length == 0 ? null : new TransactionMix(kinds) { TransferKind = plain < 0 ? null : plain };
+    }
+
+    private static TransactionKind KindOf(KeyValues kind, ByteCount size, double allShares) =>
+        new(kind.Get(MixKeys.Name), kind.Get(MixKeys.Share) / allShares, kind.GetOr(MixKeys.Size, size))
+        {
+            CpuNs = kind.GetOr(MixKeys.Cpu, null)?.Value ?? 0,
+            Reads = kind.Get(MixKeys.Reads),
+            Writes = kind.Get(MixKeys.Writes),
+            HotAccounts = kind.Get(MixKeys.Hot).Group?.Get(MixKeys.HotAccounts) ?? 1,
+            HotShare = kind.Get(MixKeys.Hot).Group?.Get(MixKeys.HotShare) ?? 0,
+        };
+}

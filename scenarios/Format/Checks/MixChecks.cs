@@ -1,0 +1,83 @@
+using Aurigraph.Applications.Mixes;
+using Aurigraph.Experiment;
+using Aurigraph.Experiment.Faults;
+using Aurigraph.Scenarios.Building;
+using Aurigraph.Scenarios.Keys;
+using Aurigraph.Scenarios.Shapes;
+using Aurigraph.Units;
+using static System.FormattableString;
+
+namespace Aurigraph.Scenarios.Checks;
+
+/// <summary>Checks that the kinds of a mix fit each other and the network.</summary>
+internal static class MixChecks
+{
+    /// <summary>Allows for shares that are rounded to a tenth of a percent.</summary>
+    private const double ShareErrorMax = 0.0025;
+
+    /// <summary>Adds an error for each problem.</summary>
+    /// <param name="root">The values of a scenario without other errors.</param>
+    /// <param name="experiment">The experiment that was built from them.</param>
+    /// <param name="context">Receives the errors.</param>
+    public static void Run(KeyValues root, ExperimentDefinition experiment, ReadContext context)
+    {
+        KeyValues workload = root.Get(ScenarioKeys.Workload);
+        IReadOnlyList<ListItem<KeyValues>> items = MixBuilder.ItemsOf(workload);
+        if (experiment is not { Application: null, Workload.Mix: { } mix })
+            return;
+        foreach (string error in OfWhole(experiment, items.Sum(item => item.Value.Get(MixKeys.Share))))
+            context.Errors.Add(workload.At(MixKeys.Mix), workload.PathOf(MixKeys.Mix), error);
+        foreach ((int index, ListItem<KeyValues> item) in items.Index())
+        {
+            foreach ((Key key, string error) in OfKind(experiment, mix, index))
+                context.Errors.Add(item.Value.IsWritten(key) ? item.Value.At(key) : item.Node, item.Value.PathOf(key), error);
+        }
+    }
+
+    /// <summary>Names a limit that is too small for a transaction of a size, with the remedy; null if there is none.</summary>
+    public static string? TooLarge(ExperimentDefinition experiment, ByteCount size)
+    {
+        ByteCount signed = size + experiment.Crypto.SignatureSize;
+        (string Key, ByteCount? Limit)[] limits =
+        [
+            ("batching.maxBytes", experiment.Batching.MaxBytes), ("batching.window", experiment.Batching.Window),
+            ("mempool.maxBytes", experiment.Mempool.MaxBytes),
+        ];
+        string has = $"a transaction of this kind has {signed.Bytes} bytes with its signature";
+        if (Array.Find(limits, limit => limit.Limit < signed) is ({ } key, { } small))
+            return $"{has}, but `{key}` is {small}; raise that limit, or make the transaction smaller";
+        ClientProtocol protocol = experiment.Workload.Protocol;
+        return protocol == ClientProtocol.Driver || ClientTraffic.Fitting(protocol, signed.Bytes) > 0 ? null
+            : $"{has}, and does not fit into a request of `{protocol.Name()}`; make it smaller, or use `workload.client.protocol: driver`";
+    }
+
+    private static IEnumerable<string> OfWhole(ExperimentDefinition experiment, double shares)
+    {
+        if (Math.Abs(shares - 1) > ShareErrorMax)
+            yield return Invariant($"the shares add up to {100 * shares:0.##} %; change them so that they add up to 100 %");
+        if (experiment.Live.ProtocolVersion < ProtocolVersions.WithCalls && !experiment.Faults.Any(f => f is CrashFault { Upgrades: true }))
+            yield return $"a mix needs protocol version {ProtocolVersions.WithCalls}; remove `live.protocolVersion`, or the mix";
+    }
+
+    private static IEnumerable<(Key Key, string Error)> OfKind(ExperimentDefinition experiment, TransactionMix mix, int index)
+    {
+        const string Fewer = "lower the number, or raise `workload.accounts.count`";
+        (TransactionKind kind, long accounts) = (mix.Kinds[index], experiment.Workload.Accounts.Count);
+        int named = kind.Reads + kind.Writes, least = CallLimits.SizeOf(named, Payments.DataBytes);
+        if (mix.Kinds.Take(index).Any(earlier => earlier.Name == kind.Name))
+            yield return (MixKeys.Name, $"an earlier kind is also named `{kind.Name}`; give each kind its own name");
+        if (named > accounts)
+            yield return (kind.Reads > 0 ? MixKeys.Reads : MixKeys.Writes, $"it uses {named} accounts, but there are {accounts}; {Fewer}");
+        if (kind.HotAccounts > accounts)
+            yield return (MixKeys.Hot, $"{kind.HotAccounts} accounts are hot, but there are only {accounts}; {Fewer}");
+        if (kind is { Writes: 0, HotShare: > 0 })
+            yield return (MixKeys.Hot, "a hot account is one of the `writes`, and this kind has none; raise `writes`, or remove `hot`");
+        if (index != mix.TransferKind && (kind.Size.Bytes < least || kind.Size.Bytes > CallLimits.BytesMax))
+        {
+            yield return (MixKeys.Size, $"a transaction with {Counted.Of(named, "account")} has from {least}B to "
+                + $"{new ByteCount(CallLimits.BytesMax)}, but this one has {kind.Size}; set `size` within that range");
+        }
+        if (TooLarge(experiment, kind.Size) is { } error)
+            yield return (MixKeys.Size, error);
+    }
+}

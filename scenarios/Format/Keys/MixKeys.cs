@@ -1,0 +1,45 @@
+using Aurigraph.Applications.Mixes;
+using Aurigraph.Scenarios.Shapes;
+using Aurigraph.Units;
+
+namespace Aurigraph.Scenarios.Keys;
+
+/// <summary>Keys of <c>workload.mix</c>.</summary>
+internal static class MixKeys
+{
+    public static readonly Key<string> Name = new("name", TextShape.Name, "Names the kind in results and thresholds.")
+    { IsRequired = true };
+
+    public static readonly Key<double> Share = new("share", Quantities.Probability,
+        "Its share of the transactions. The shares add up to 100 %.") { IsRequired = true };
+
+    public static readonly Key<ByteCount> Size = new("size", Quantities.Size.Between(new ByteCount(1), new ByteCount(CallLimits.BytesMax)),
+        "Its size without the signature.") { DefaultNote = "`workload.transactionSize`" };
+
+    public static readonly Key<Stated<double>> Cpu = new("cpu", CostKeys.CpuCost,
+        "CPU time of its contract on each node that executes it, in addition to the ledger's own cost. Like every cost, it is divided " +
+        "by `machine.coreSpeed`.") { DefaultNote = "`0us`" };
+
+    public static readonly Key<int> Reads = new("reads", Quantities.Integer.Between(0, CallLimits.AccountsMax),
+        "Number of accounts that it only reads.") { Default = "0" };
+
+    public static readonly Key<int> Writes = new("writes", Quantities.Integer.Between(0, CallLimits.AccountsMax),
+        "Number of accounts that it changes.") { Default = "2" };
+
+    public static readonly Key<int> HotAccounts = new("accounts", Quantities.Count.Between(1, 2_000_000_000),
+        "Number of hot accounts. They are the first accounts, so all kinds share them.") { IsRequired = true };
+
+    public static readonly Key<double> HotShare = new("share", Quantities.Probability,
+        "Share of this kind that changes a hot account, as one of its `writes`.") { IsRequired = true };
+
+    public static readonly Key<Either<string>> Hot = new("hot",
+        new EitherShape<string>(
+            new ChoiceShape<string>(("none", "none")), new GroupShape("the hot accounts", HotAccounts, HotShare) { Flow = true }),
+        "Accounts that many transactions change. Such transactions cannot run in parallel.") { Default = "none" };
+
+    public static readonly Key<IReadOnlyList<ListItem<KeyValues>>> Mix = new("mix",
+        new ListShape<KeyValues>(
+            new GroupShape("a kind of transaction", Name, Share, Size, Cpu, Reads, Writes, Hot) { Flow = true },
+            0, TransactionMix.KindsMax),
+        "The kinds of transactions in the load.") { DefaultNote = "only plain transfers" };
+}
