@@ -26,6 +26,13 @@ internal sealed class InitArguments
         Whole("--zones", "Number of availability zones in each region.", 20, (needs, count) => needs with { Zones = count });
     private readonly NeedOption _accounts =
         Whole("--accounts", "Number of accounts, such as 50M.", 2_000_000_000, (needs, count) => needs with { Accounts = count });
+    private readonly NeedOption _contract = new(
+        Declared("--contract", "TIME", "CPU time of the contract in each transaction, such as 20us. Default: plain transfers."),
+        "a time with its unit, such as 20us, up to 1s,",
+        (needs, text) => DurationReader.Read(text, out Duration time) is null && time.Seconds is > 0 and <= 1
+            ? needs with { Contract = time } : null);
+    private readonly NeedOption _queries = Number("--queries", "Queries of a balance for each transaction, such as 2. Default: none.",
+        CountMax, (needs, queries) => needs with { Queries = queries });
     private readonly NeedOption _retention = Time("--retention", "Adds archives that keep transactions for this long, such as 30d.",
         (needs, time) => needs with { Retention = time });
     private readonly NeedOption _clients = Among("--clients", "How clients submit", ["grpc-batch", "grpc", "http"],
@@ -52,7 +59,7 @@ internal sealed class InitArguments
         (needs, name) => needs with { Choices = needs.Choices with { Network = name } });
 
     private IEnumerable<NeedOption> OfNewNetworks =>
-        [_finality, _organisations, _regions, _zones, _accounts, _retention, _clients, _signatures, _servers];
+        [_finality, _organisations, _regions, _zones, _accounts, _contract, _queries, _retention, _clients, _signatures, _servers];
 
     private IEnumerable<NeedOption> All => [_rate, .. OfNewNetworks, _cores, _memory, _validators, _business, _network];
 
@@ -83,6 +90,8 @@ internal sealed class InitArguments
         needs = _regions.Ask(terminal, needs, "In how many regions?", "1");
         needs = _finality.Ask(terminal, needs, "Within what time must 95 % be final?", needs.Regions > 1 ? "1s" : "200ms");
         needs = _accounts.Ask(terminal, needs, "How many accounts are there?", "1M");
+        needs = _contract.Ask(terminal, needs, "How much CPU time does a contract take (such as 20us)?", "no contracts");
+        needs = _queries.Ask(terminal, needs, "How many queries are there for each transaction?", "0");
         needs = _retention.Ask(terminal, needs, "How long must an archive keep transactions (such as 30d)?", "no archive");
         needs = _clients.Ask(terminal, needs, "How do clients submit (grpc-batch, grpc or http)?", "grpc-batch");
         needs = _signatures.Ask(terminal, needs, "How do they sign (such as ed25519 or ml-dsa-65)?", "ed25519");

@@ -27,6 +27,12 @@ public sealed record Needs(DraftChoices Choices)
     /// <summary>The number of accounts; null for the default.</summary>
     public long? Accounts { get; init; }
 
+    /// <summary>The CPU time of the contract in each transaction, up to a second; null for plain transfers.</summary>
+    public Duration? Contract { get; init; }
+
+    /// <summary>The queries for each transaction; null for none.</summary>
+    public double? Queries { get; init; }
+
     /// <summary>How long archives keep transactions; null for no archive.</summary>
     public Duration? Retention { get; init; }
 
@@ -78,6 +84,8 @@ public sealed record Needs(DraftChoices Choices)
             WarmupSeconds = isDistant ? 8 : 2,
             Finality = Finality ?? Duration.FromMilliseconds(isDistant ? 1_000 : 200),
             Accounts = Accounts,
+            Contract = Contract,
+            Queries = Queries,
             Retention = Retention,
             Clients = Clients,
             PlanOptions = (Servers is null ? "--machines aws" : "--fix deployment.hosts") + Survived(regions.Count, sites),

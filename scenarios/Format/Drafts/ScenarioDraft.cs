@@ -29,6 +29,12 @@ public sealed record ScenarioDraft(string Name, IReadOnlyList<ContainerDraft> Co
     /// <inheritdoc cref="Needs.Accounts"/>
     internal long? Accounts { get; init; }
 
+    /// <inheritdoc cref="Needs.Contract"/>
+    internal Duration? Contract { get; init; }
+
+    /// <inheritdoc cref="Needs.Queries"/>
+    internal double? Queries { get; init; }
+
     /// <inheritdoc cref="Needs.Retention"/>
     internal Duration? Retention { get; init; }
 
@@ -97,11 +103,16 @@ public sealed record ScenarioDraft(string Name, IReadOnlyList<ContainerDraft> Co
         if (Network is not null)
             text.Append($"\nnetwork: {Network,-15} # `aurigraph-sim list` shows others, for example wan-3-regions\n");
         text.Append(Settings.Length > 0 ? "\n" + Settings : "").Append(DeploymentKeys is null ? Storage() : "");
+        if (Contract is not null)
+            text.Append("\nnode: { applyParallelism: 8 }  # the most threads for contracts; a node uses no more than it has cores\n");
+        string mix = Contract is null ? "" : "\n  mix:  # add your other kinds; if many change one account, say so with `hot`"
+            + $"\n    - {{ name: contract, share: 100%, cpu: {Contract}, reads: 0, writes: 2 }}";
+        string queries = Queries is null ? "" : FormattableString.Invariant($"\n  queries: {{ perTransaction: {Queries:0.######} }}");
         string submitTo = SubmitTo == NodeRole.Business ? "" : $"\n  submitTo: {SubmitTo.ToString().ToLowerInvariant()}";
         string accounts = Accounts is null ? "" : $"\n  accounts: {{ count: {Accounts} }}";
         text.Append(CultureInfo.InvariantCulture, $$"""
 
-            workload:{{submitTo}}{{accounts}}
+            workload:{{submitTo}}{{accounts}}{{mix}}{{queries}}
               transactionSize: 250B # without signature
               client: { protocol: {{Clients ?? "grpc-batch"}} }  # how your clients submit; http and grpc cost far more at high rates
               stages:

@@ -1,3 +1,4 @@
+using Aurigraph.Capacity.Ceilings;
 using Aurigraph.Capacity.Hardware;
 using Aurigraph.Capacity.Planning;
 using Aurigraph.Experiment;
@@ -37,7 +38,8 @@ internal sealed class MachineChoice(DesignSpace space, MachineList list, Shortag
     /// figures.</summary>
     private static bool IsNoBetter(MachineOffer offer, MachineOffer failed, string lack, double use) => lack switch
     {
-        _ when Shortage.IsOfCores(lack) => offer.Type.Threads <= failed.Type.Threads && offer.Type.Yield.Value <= failed.Type.Yield.Value,
+        _ when Shortage.IsOfCores(lack) || lack == Resources.Apply =>
+            offer.Type.Threads <= failed.Type.Threads && offer.Type.Yield.Value <= failed.Type.Yield.Value,
         _ when Shortage.IsOfNic(lack) => offer.Type.Nic.Value <= failed.Type.Nic.Value,
         _ => Faster(failed.Disk.Speed, Shortage.IsOfDisk(lack) ? Math.Max(1, SearchConstants.Progress * use) : 1)
             .IsAtLeast(offer.Disk.Speed),

@@ -65,6 +65,12 @@ internal sealed class ContainerSizes(DesignSpace space, Shortage shortage)
         });
     }
 
+    /// <summary>Lets the contracts of a mix use twice the threads that the rate needs. A node never uses more than it has cores, and idle
+    /// threads cost nothing.</summary>
+    public Design WithThreads(Design design) => design.With(e =>
+        (int)Math.Ceiling(2 * ContractThreads(e)) is var threads && threads > e.ApplyParallelism
+            ? e with { ApplyParallelism = threads } : e);
+
     /// <summary>Adds cores. Containers of one role and density get what the busiest of them needs, because any may hold the
     /// leader.</summary>
     public Design WithCores(Design design)
@@ -83,6 +89,7 @@ internal sealed class ContainerSizes(DesignSpace space, Shortage shortage)
         ExperimentDefinition whole = design.Experiment;
         var kinds = whole.Deployment.Containers.ToDictionary(c => c.Id, KindOf, StringComparer.Ordinal);
         Dictionary<(NodeRole, int), double> ofKind = [];
+        double threads = Math.Min(whole.ApplyParallelism, ContractThreads(whole));
         double[] ofHost = new double[design.Hosts.Count];
         double running = whole.Pauses is { } pauses ? pauses.Every.Mean.Seconds / (pauses.Every.Mean + pauses.Length.Mean).Seconds : 1;
         foreach (Layout layout in space.Conditions(whole).SelectMany(e => Layout.LeaderKinds(e).Select(leader => new Layout(e, leader))))
@@ -97,6 +104,7 @@ internal sealed class ContainerSizes(DesignSpace space, Shortage shortage)
                 double lost = container is { Processes: 1, Host: null, HasQuota: false } ? Math.Min(0.95, demand.Paused[c]) : 0;
                 double cores = (demand.Cores(c, withFollowing: true) - (lost * container.Cores)) / Math.Max(0.05, running - lost);
                 cores = Math.Max(cores, atLoad[c] / space.Rules.UtilisationMax);
+                cores = Math.Max(cores, container.Role == NodeRole.Slim ? 0 : threads);
                 ofKind[kinds[container.Id]] = Math.Max(ofKind.GetValueOrDefault(kinds[container.Id]), cores);
             }
             for (int h = 0; h < ofHost.Length; h++)
@@ -104,6 +112,9 @@ internal sealed class ContainerSizes(DesignSpace space, Shortage shortage)
         }
         return (container => ofKind[KindOf(container)], ofHost);
     }
+
+    private double ContractThreads(ExperimentDefinition design) =>
+        design.Workload.Mix is null ? 0 : Math.Min(ContractThreadsMax, ExecutionModel.Of(design).ThreadsFor(_tps));
 
     /// <summary>Machines are hardly sold with less than 2 GB for each core, so an order of parts has that.</summary>
     private double Sold(Container container) =>

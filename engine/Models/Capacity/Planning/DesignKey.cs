@@ -43,6 +43,7 @@ internal sealed record DesignKey(string Path, Func<Design, string> Text, Func<De
         Of("observers.maxDelay", e => e.Observers.MaxDelay, (e, v) => e with { Observers = e.Observers with { MaxDelay = v } }),
         Of("network.default.bandwidth", e => e.Network.Default, (e, v) => e with { Network = e.Network with { Default = v } },
             link => Network(link.Bandwidth)),
+        Of("node.applyParallelism", e => e.ApplyParallelism, (e, v) => e with { ApplyParallelism = v }),
         Of("workload.client.failover", e => e.Workload.FailsOver, (e, v) => e with { Workload = e.Workload with { FailsOver = v } }, Lower),
     ];
 

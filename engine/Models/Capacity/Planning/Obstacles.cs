@@ -64,17 +64,23 @@ internal static class Obstacles
             : $"4 x {Figures.Time(floor.OneWay)} one-way latency + {Figures.Time(Math.Max(0, services))} of service time");
     }
 
-    /// <summary>Threads for applying are software, and links are rented, so a search buys neither. It names them as a condition.</summary>
+    /// <summary>Names what a search cannot buy. It adds threads only for a mix, because nothing else states the conflicts.</summary>
     private static PlanObstacle WithCondition(Ceiling lowest, ExperimentDefinition design, double tps, PlanRules rules)
     {
         var obstacle = new PlanObstacle(lowest.Law, lowest.Resource, lowest.Tps, $"{lowest.Formula} = {Figures.Rate(lowest.Tps)}");
         double lanes = Math.Ceiling((tps / Math.Max(1, lowest.Tps)) - 1e-5);
         return lowest.Resource switch
         {
-            Resources.Apply when design.ApplyParallelism == 1 && lanes <= rules.Prices.CoresMax => obstacle with
+            Resources.Apply when ExecutionModel.Of(design).HotNs * tps > 1e9 || lowest.Law == Resources.HotAccountLaw => obstacle with
             {
-                Condition = $"node.applyParallelism: 1 -> {lanes:0}, which is a change of the software and cannot be bought",
+                Condition = "fewer transactions that change the hottest account, or shorter contracts; more threads would not help",
             },
+            Resources.Apply when design is { ApplyParallelism: 1, Workload.Mix: null } && ExecutionModel.Of(design).ParallelNs > 0
+                && lanes <= rules.Prices.CoresMax => obstacle with
+                {
+                    Condition = $"node.applyParallelism: 1 -> {lanes:0}, which assumes that each transaction changes only two accounts, "
+                        + "drawn from `workload.accounts`; state the contract in `workload.mix` to let `plan` choose the threads",
+                },
             Resources.TcpLoss => obstacle with
             {
                 Condition = "links that lose fewer packets, such as private lines; state their `loss`",

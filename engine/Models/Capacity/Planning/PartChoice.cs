@@ -80,7 +80,7 @@ internal sealed class PartChoice(DesignSpace space, Shortage shortage)
 
     private static Bandwidth Faster(Bandwidth one, Bandwidth other) => one.BytesPerSecond >= other.BytesPerSecond ? one : other;
 
-    private Design WithCores(Design design) => space.Hold(_sizes.WithCores(space.Hold(design)));
+    private Design WithCores(Design design) => space.Hold(_sizes.WithCores(space.Hold(_sizes.WithThreads(design))));
 
     /// <summary>Gives a design more of all that it lacks, except disks, for as long as that helps.</summary>
     private SizedDesign Grown(Design design, bool trustsMemory)

@@ -106,6 +106,9 @@ public static class SearchConstants
     /// this only ends a search for what no machine mends.</summary>
     internal const int OffersTriedMax = 16;
 
+    /// <summary>The most threads that contracts are planned for. Twice as many is the limit of <c>node.applyParallelism</c>.</summary>
+    internal const int ContractThreadsMax = 512;
+
     /// <summary>A gateway gets cores for this multiple of the load, because its costs are guesses.</summary>
     internal const double GatewayReserve = 2;
 

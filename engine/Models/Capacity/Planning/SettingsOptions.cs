@@ -34,11 +34,17 @@ internal static class SettingsOptions
             [Set(e => e with { Batching = e.Batching with { MaxTransactions = Math.Max(e.Batching.MaxTransactions, LargeBatch) } })],
             Waits([0, 10], scenario.Consensus.AppendDelay, limitsFinality)
                 .Select(delay => Set(e => e with { Consensus = e.Consensus with { AppendDelay = delay } })),
+            scenario.Workload.Mix is null ? [] : [Set(WithThreadForEachCore)],
         ];
         return [.. axes.Select(options => options.Prepend(design => design).ToArray())];
     }
 
     private static Func<Design, Design> Set(Func<ExperimentDefinition, ExperimentDefinition> change) => design => design.With(change);
+
+    private static ExperimentDefinition WithThreadForEachCore(ExperimentDefinition design) => design with
+    {
+        ApplyParallelism = Math.Min(SearchConstants.ContractThreadsMax, design.Deployment.Containers.Max(c => c.WholeCores)),
+    };
 
     private static IEnumerable<Duration> Waits(int[] milliseconds, Duration stated, bool mayBeLonger) =>
         milliseconds.Select(ms => Duration.FromMilliseconds(ms)).Where(wait => mayBeLonger || wait < stated);

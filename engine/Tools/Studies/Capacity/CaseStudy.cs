@@ -11,8 +11,6 @@ namespace Aurigraph.Studies.Capacity;
 /// <summary>Calculates what a scenario would sustain if its user chose otherwise.</summary>
 internal static class CaseStudy
 {
-    private static readonly (string Change, string Setting) Contract =
-        ("a contract of 20 us in each transaction", "costs.applyPerTransaction=20us");
 
     /// <summary>The cases that give valid scenarios; empty if the scenario sustains no load with any settings.</summary>
     /// <param name="scenario">The scenario.</param>
@@ -21,8 +19,9 @@ internal static class CaseStudy
     {
         if (found is { Knee: null, Tuned: null })
             return [];
-        IEnumerable<(string Change, LoadedScenario? Scenario)> variants = OtherChoices.Of(scenario).Append(Contract)
-            .Select(choice => (choice.Change, DesignFile.Changed(scenario, [choice.Setting]))).Concat(OnOneServer(scenario));
+        IEnumerable<(string Change, LoadedScenario? Scenario)> variants = OtherChoices.Of(scenario)
+            .Select(choice => (choice.Change, DesignFile.Changed(scenario, [choice.Setting])))
+            .Concat(WithOtherWork(scenario)).Concat(OnOneServer(scenario));
         return
         [
             .. from variant in variants
@@ -37,6 +36,17 @@ internal static class CaseStudy
     private static double? AtBest(BestSettings? best, LoadedScenario variant) =>
         best is not null && DesignFile.Changed(variant, best.Changes) is { } tuned
             ? VariantLoad.Calculated(best.Experiment, best.SustainedTps, tuned.Experiment) : null;
+
+    private static IEnumerable<(string, LoadedScenario?)> WithOtherWork(LoadedScenario scenario)
+    {
+        const string Contract = "workload.mix=[{name: contract, share: 100%, cpu: 20us}]";
+        if (scenario.Experiment.Workload.Mix is null)
+        {
+            yield return ("a contract of 20 us in each transaction", DesignFile.Changed(scenario, [Contract]));
+            yield return ("that contract on 8 threads", DesignFile.Changed(scenario, [Contract, "node.applyParallelism=8"]));
+        }
+        yield return ("2 queries for each transaction", DesignFile.Changed(scenario, ["workload.queries.perTransaction=2"]));
+    }
 
     /// <summary>The catalog has some of its scenarios a second time, with all containers on one host.</summary>
     private static IEnumerable<(string, LoadedScenario?)> OnOneServer(LoadedScenario scenario)

@@ -15,7 +15,8 @@ internal static class OtherChoices
         ExperimentDefinition now = scenario.Experiment;
         bool isClassic = now.Crypto.Scheme is SignatureScheme.Ed25519 or SignatureScheme.EcdsaP256;
         yield return Other("crypto.scheme", isClassic ? "ml-dsa-65" : "ed25519", scheme => $"signatures with {scheme}");
-        yield return Other("workload.transactionSize", $"{now.Workload.TransactionSize * 2L}", size => $"transactions of {size}");
+        if (now.Workload.Mix is null)
+            yield return Other("workload.transactionSize", $"{now.Workload.TransactionSize * 2L}", size => $"transactions of {size}");
         yield return Other("workload.accounts.count", NumberFormat.Short(10.0 * now.Workload.Accounts.Count), n => $"{n} accounts");
 
         (string, string) Other(string key, string usual, Func<string, string> words)
