@@ -87,7 +87,7 @@ public sealed class ActorSystemTests() : Akka.TestKit.Xunit2.TestKit(Configurati
     {
         NodePorts ports = Ports();
         var link = new NodeLink(_settings, ports.Network);
-        Start(() => new NodeActor(_settings, ports, link, readiness: null), "node");
+        Start(() => new NodeActor(_settings, ports, link, peers: null), "node");
         IActorRef[] actors = [link.Admission, link.Batching, link.Origin, link.StreamSubscriber];
         foreach (IActorRef actor in actors)
             Watch(actor);

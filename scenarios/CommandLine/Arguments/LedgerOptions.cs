@@ -1,4 +1,5 @@
 using System.CommandLine;
+using Aurigraph.Studies.Accuracy;
 
 namespace Aurigraph.CommandLine.Arguments;
 
@@ -27,6 +28,11 @@ internal sealed class LedgerOptions
         HelpName = "FILE",
     };
 
+    private readonly Option<bool> _mixes = new("--mixes")
+    {
+        Description = "With --live: give each design a mix of transfers, contracts and documents, and overload every second design.",
+    };
+
     private readonly Option<string> _repeat = new("--repeat")
     {
         Description = "With --live: runs the first K designs live twice, to show how much two runs differ. Default: 0.",
@@ -34,11 +40,12 @@ internal sealed class LedgerOptions
     };
 
     /// <summary>Adds the options to a command.</summary>
-    public LedgerOptions(Command command) => ArgumentReading.Declare(command, [_live, _designs, _seed, _costs, _repeat], reading =>
+    public LedgerOptions(Command command) => ArgumentReading.Declare(command, [_live, _designs, _seed, _costs, _repeat, _mixes], reading =>
     {
         if (Read(reading) is not null)
             return;
-        foreach (Option option in ((Option[])[_designs, _seed, _costs, _repeat]).Where(o => reading.Text(o) is not null))
+        Option[] flags = reading.Flag(_mixes) ? [_mixes] : [];
+        foreach (Option option in ((Option[])[_designs, _seed, _costs, _repeat]).Where(o => reading.Text(o) is not null).Concat(flags))
             reading.Add(option, "it applies only to live runs; add --live, or remove it");
     });
 
@@ -49,7 +56,10 @@ internal sealed class LedgerOptions
             return null;
         int designs = reading.Count(_designs, DesignsMax, DesignsUsual);
         return new LedgerRequest(designs, reading.Whole(_seed, ulong.MaxValue, 1, $"from 0 to {ulong.MaxValue}"), reading.Text(_costs),
-            (int)reading.Whole(_repeat, (ulong)designs, 0, $"from 0 to the number of designs, {designs},"));
+            (int)reading.Whole(_repeat, (ulong)designs, 0, $"from 0 to the number of designs, {designs},"))
+        {
+            HasMixes = reading.Flag(_mixes),
+        };
     }
 }
 
@@ -58,4 +68,11 @@ internal sealed class LedgerOptions
 /// <param name="Seed">Seed of the designs.</param>
 /// <param name="Costs">The cost table; null for the reference table.</param>
 /// <param name="Repeated">Number of designs that run live twice.</param>
-internal sealed record LedgerRequest(int Designs, ulong Seed, string? Costs, int Repeated);
+internal sealed record LedgerRequest(int Designs, ulong Seed, string? Costs, int Repeated)
+{
+    /// <summary>Whether the designs have mixes.</summary>
+    public bool HasMixes { get; init; }
+
+    /// <summary>The design with a number, from 1.</summary>
+    public DrawnDesign DesignOf(int number) => HasMixes ? DesignDraw.WithMix(Seed, number) : DesignDraw.Of(Seed, number);
+}

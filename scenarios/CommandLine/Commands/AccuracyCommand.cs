@@ -80,7 +80,7 @@ internal static class AccuracyCommand
         try
         {
             for (int number = 1; number <= request.Designs; number++)
-                ledger.Add(DesignDraw.Of(request.Seed, number), repeats: number <= request.Repeated);
+                ledger.Add(request.DesignOf(number), repeats: number <= request.Repeated);
         }
         catch (OperationCanceledException)
         {

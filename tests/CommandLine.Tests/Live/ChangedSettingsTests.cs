@@ -1,3 +1,4 @@
+using Aurigraph.Applications;
 using Aurigraph.Live.Nodes;
 using Aurigraph.Runs.Tests;
 using Aurigraph.Storage.Folders;
@@ -46,6 +47,20 @@ public sealed class ChangedSettingsTests
         }
 
         Assert.Equal(before, FolderContent.Of(first.FolderOf(Validator)));
+    }
+
+    [Fact]
+    public async Task The_folder_of_another_application_is_refused_and_stays_as_it_was()
+    {
+        await using RunningNodes first = await RunAsync();
+        string folder = first.FolderOf(Validator);
+        string[] before = FolderContent.Of(folder);
+
+        DataFolderException refusal = Assert.Throws<DataFolderException>(
+            () => NodeVerification.Run(first.Experiment with { Application = new OtherApplication() }, Validator, folder));
+
+        Assert.EndsWith("the built-in `payments`, but the scenario runs version 2 of `other`", refusal.What, StringComparison.Ordinal);
+        Assert.Equal(before, FolderContent.Of(folder));
     }
 
     [Fact]
@@ -149,5 +164,20 @@ public sealed class ChangedSettingsTests
             async () => (long?)(await nodes.GetAsync(Validator, "/api/v11/state/hash"))["lastApplied"] > 0, "an entry is applied");
         await nodes.StopAsync(Validator);
         return nodes;
+    }
+
+    private sealed class OtherApplication : IApplication
+    {
+        public string Name => "other";
+
+        public int Version => 2;
+
+        public IReadOnlyList<string> Kinds => ["nothing"];
+
+        public void Generate(TransactionDraft draft) => draft.Reads(0);
+
+        public bool Execute(Transaction transaction, AccountValues values) => true;
+
+        public bool InvariantHolds(Transaction transaction, AccountValues before, AccountValues after) => before.Total == after.Total;
     }
 }

@@ -23,15 +23,15 @@ public sealed class ContractNetworkTests
     /// <summary>Without a checkpoint, restarted nodes replay the log. With many, the deployment leaves the log: they read their
     /// checkpoint, and the node that was away needs a snapshot.</summary>
     [Theory]
-    [InlineData(false, "storage.state=memory", "storage.checkpointInterval=1h")]
-    [InlineData(true, "storage.state=memory", "storage.checkpointInterval=1ms", "storage.nonces=ordered")]
-    [InlineData(true, "storage.state=memory")]
-    [InlineData(true, "storage.state=disk")]
-    public async Task Code_survives_restarts_checkpoints_and_snapshots(bool hasCheckpoints, params string[] storage)
+    [InlineData(false, 24_576, "storage.state=memory", "storage.checkpointInterval=1h")]
+    [InlineData(true, 219, "storage.state=memory", "storage.checkpointInterval=1ms", "storage.nonces=ordered")]
+    [InlineData(true, 218, "storage.state=memory")]
+    [InlineData(true, 5_000, "storage.state=disk")]
+    public async Task Code_survives_restarts_checkpoints_and_snapshots(bool hasCheckpoints, int bytes, params string[] storage)
     {
         await using RunningNodes nodes =
             await SmallNetwork.StartAsync(hasCheckpoints ? [.. storage, "consensus.retainedEntries=4"] : storage);
-        byte[] code = [.. Enumerable.Range(1, 218).Select(i => (byte)i)];
+        byte[] code = [.. Enumerable.Range(1, bytes).Select(i => (byte)i)];
         string hash = Convert.ToHexStringLower(SHA256.HashData(code));
         string path = $"/api/v11/contracts/{hash}";
         Assert.Equal(HttpStatusCode.NotFound, await nodes.StatusOfAsync(First, path));

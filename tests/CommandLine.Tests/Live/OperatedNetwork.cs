@@ -229,8 +229,8 @@ internal sealed class OperatedNetwork : IAsyncDisposable
         foreach (CommittedEntry entry in disk.CommittedLog(disk.Entries.Last().Index))
         {
             ReadOnlySpan<byte> content = entry.Body is { } body ? body.Payload.Content.Span : [];
-            for (int at = 0; at < content.Length; at += size)
-                nonces.Add(Transfer.Read(content[at..]).Nonce);
+            foreach (Range range in new TransactionRanges(content, size))
+                nonces.Add(Transfer.Read(content[range]).Nonce);
         }
         return nonces;
     }

@@ -34,26 +34,30 @@ public sealed class UpgradeTests(ITestOutputHelper output)
     private static readonly string[] Held = ["--set", $"live.protocolVersion={Previous}"];
 
     [Fact]
-    public async Task An_upgrade_from_the_previous_release_loses_nothing_and_can_be_taken_back()
+    public async Task An_upgrade_from_the_previous_release_loses_nothing_can_be_taken_back_and_ends_with_a_mix()
     {
         string? old = Environment.GetEnvironmentVariable("AURIGRAPH_OLD_PROGRAM") is { Length: > 0 } file ? file : null;
         output.WriteLine($"The upgrade starts from {old ?? "this build: AURIGRAPH_OLD_PROGRAM is not set"}.");
         await using var network = new OperatedNetwork(6);
         IReadOnlyList<Container> all = network.Write("a.yaml", WithCostsOfRelease(WithArchive(Scenario)));
         foreach (Container container in all)
-            network.Start(container, "a.yaml", old);
+            network.Start(container, "a.yaml", old, Held);
         await network.UntilReadyAsync(all);
         await network.LoadAsync("a.yaml", all);
 
         foreach (Container container in all)
-            await network.RestartAsync([container], "a.yaml");
+            await network.RestartAsync([container], "a.yaml", null, Held);
         await network.ServesAsync("all nodes are upgraded");
 
         foreach (Container container in all.DistinctBy(c => c.Role))
-            await network.RestartAsync([container], "a.yaml", old);
+            await network.RestartAsync([container], "a.yaml", old, Held);
         await network.ServesAsync("a node of each role is back on the previous release");
-        foreach (Container container in all.DistinctBy(c => c.Role))
-            await network.RestartAsync([container], "a.yaml");
+        network.Write("mix.yaml", WithCostsOfRelease(WithArchive(Scenario)), "node.applyParallelism=2",
+            "workload.mix=[{name: swap, share: 90%, size: 100B, cpu: 50us, reads: 2}, {name: document, share: 10%, size: 2KB}]");
+        foreach (Container container in all)
+            await network.RestartAsync([container], "mix.yaml");
+        await network.LoadAsync("mix.yaml", all);
+        await network.ServesAsync("clients send transfers and a mix");
 
         output.WriteLine(await network.AuditAsync(all));
     }

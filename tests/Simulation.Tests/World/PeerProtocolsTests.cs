@@ -31,7 +31,7 @@ public sealed class PeerProtocolsTests
 
         string log = LogOf(Full + $"live: {{ protocolVersion: 4 }}\nfaults: [ {string.Join(", ", faults)} ]");
 
-        Assert.Equal(isUsed, log.Contains("all nodes speak protocol version 5", StringComparison.Ordinal));
+        Assert.Equal(isUsed, log.Contains("all nodes speak protocol version 6", StringComparison.Ordinal));
     }
 
     [Fact]

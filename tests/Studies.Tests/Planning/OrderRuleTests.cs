@@ -36,6 +36,19 @@ public sealed class OrderRuleTests
         Assert.Single(validators.Select(c => (c.Cores, c.Memory, order.HostOf(c)!.Machine, order.HostOf(c)!.Disk)).Distinct());
     }
 
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public void Contracts_get_threads_and_the_cores_for_them(bool fromList)
+    {
+        LoadedScenario scenario = Load(Plain with { Contract = new Duration(200_000) });
+
+        ExperimentDefinition order = Cheapest(scenario, 50_000, fromList ? OnAws : Kept).Experiment;
+
+        Assert.InRange(order.ApplyParallelism, 11, 64);
+        Assert.All(order.Deployment.Containers.Where(c => c.Role != NodeRole.Slim), c => Assert.InRange(c.Cores, 11, 64));
+    }
+
     [Fact]
     public void Three_zones_get_one_equal_machine_each()
     {

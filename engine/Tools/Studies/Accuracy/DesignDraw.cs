@@ -39,6 +39,14 @@ public sealed class DesignDraw
         return isOverloaded && !design.Protocol.Polls() && draw.Deal("speed", [true, false, false]) ? Fastest(design) : design;
     }
 
+    /// <summary>Like <see cref="Of"/>, with a mix of transfers, contracts and documents. Every second design has an overload.</summary>
+    public static DrawnDesign WithMix(ulong seed, int number)
+    {
+        bool isOverloaded = number % 2 == 0;
+        DesignDraw draw = new(new SeededGenerator(seed).Derive(isOverloaded ? "overloaded mixes" : "mixes"), (number - 1) / 2);
+        return draw.Design(number, isOverloaded) with { Mix = draw.Mix(), Threads = draw.Deal("threads", [1, 2]) };
+    }
+
     /// <summary>The highest rates need all of these at once, which separate decks would hardly ever deal.</summary>
     private static DrawnDesign Fastest(DrawnDesign design) =>
         design with { IsSigned = false, IsOnDisk = false, HasWholeCheckpoints = true, Accounts = 1_000_000, BusinessCores = null };
@@ -73,6 +81,19 @@ public sealed class DesignDraw
             LatencyMs = isOverloaded ? 0 : Deal("latency", [0, 0, 0, 0, 2, 5]),
             LoadShare = isOverloaded ? OverloadShare : LogUniform("load", ShareMin, ShareMax),
         };
+    }
+
+    private string[] Mix()
+    {
+        (int contracts, int documents) = (Deal("contracts", [20, 50, 90]), Deal("documents", [1, 2, 5]));
+        string hot = Deal("hot", ["none", "none", "{ accounts: 10, share: 30% }", "{ accounts: 1, share: 60% }"]);
+        return
+        [
+            $"{{ name: transfer, share: {100 - contracts - documents}% }}",
+            $"{{ name: contract, share: {contracts}%, size: {Deal("contract size", [200, 600])}B, cpu: {LogUniform("cpu", 5, 500):0}us, "
+                + $"reads: {Deal("reads", [0, 1, 3, 6])}, writes: {Deal("writes", [1, 2, 2, 4])}, hot: {hot} }}",
+            $"{{ name: document, share: {documents}%, size: {Deal("document size", [2, 6, 12])}KB }}",
+        ];
     }
 
     private T Deal<T>(string choice, T[] deck)

@@ -66,6 +66,12 @@ public sealed record DrawnDesign
     /// <summary>Its load as a share of its projected highest rate; above 1 for an overload.</summary>
     public required double LoadShare { get; init; }
 
+    /// <summary>The items of <c>workload.mix</c> in YAML; none for plain transfers.</summary>
+    public IReadOnlyList<string> Mix { get; init; } = [];
+
+    /// <summary>The threads that execute a mix; at least 1.</summary>
+    public int Threads { get; init; } = 1;
+
     /// <summary>Name of its scenario.</summary>
     public string Name => Invariant($"design-{Number:00}");
 
@@ -97,6 +103,8 @@ public sealed record DrawnDesign
         string whole = HasWholeCheckpoints ? ", checkpointInterval: 4s, nonces: ordered" : "";
         string scheme = IsPostQuantum ? "ml-dsa-44" : "ed25519";
         string latency = LatencyMs == 0 ? "10us" : Invariant($"{LatencyMs}ms");
+        string mix = Mix.Count == 0 ? ""
+            : $"\n  mix:{string.Concat(Mix.Select(kind => $"\n    - {kind}"))}\nnode: {{ applyParallelism: {Threads} }}";
         return Invariant($$"""
             schema: aurigraph.sim/1
             name: {{Name}}
@@ -118,7 +126,7 @@ public sealed record DrawnDesign
               client: { host: here, protocol: {{Protocol.Name()}} }
               transactionSize: {{TransactionBytes}}B
               accounts: { count: {{Accounts}} }
-              stages: [ { rate: {{tps}}/s, for: rest } ]
+              stages: [ { rate: {{tps}}/s, for: rest } ]{{mix}}
             {{(LatencyMs == 0 ? "" : "live: { emulateNetwork: true }\n")}}
             """).ReplaceLineEndings("\n");
     }

@@ -23,6 +23,9 @@ public sealed class AgreementFiles : IAgreementStore
                     ? $"Use a newer release than {ProgramRelease.Text}"
                     : "Remove `live.protocolVersion`; a network cannot go back");
         Trail = TrailFile.Read(folder);
+        // The data would not reveal its application, so the folder must name it before it has any.
+        if (settings.Ledger is { Application.Length: > 0 })
+            WriteSettings();
     }
 
     /// <inheritdoc/>

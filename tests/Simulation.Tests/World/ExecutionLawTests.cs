@@ -1,0 +1,102 @@
+using Aurigraph.Experiment;
+using Aurigraph.Measurement;
+
+namespace Aurigraph.Simulation.Tests.World;
+
+/// <summary>Limits set by contracts and their conflicts, see tests/Laws/README.md.</summary>
+public sealed class ExecutionLawTests
+{
+    private const double OneThreadTps = 1 / 200e-6;
+
+    [Theory]
+    [InlineData(1, "none", 0.95, 1.0)]
+    [InlineData(8, "none", 6.0, 8.0)]
+    [InlineData(8, "{ accounts: 1, share: 50% }", 1.8, 2.0)]
+    [InlineData(8, "{ accounts: 1, share: 100% }", 0.95, 1.0)]
+    public void Threads_share_the_contracts_that_do_not_conflict(int threads, string hot, double least, double most)
+    {
+        string scenario = Scenario(threads, 1.2 * most * OneThreadTps, $"mix: [ {{ name: c, share: 100%, cpu: 200us, hot: {hot} }} ]");
+
+        RunResult result = Given.Result(scenario);
+
+        Assert.InRange(result.Throughput.CommittedTps / OneThreadTps, least, most);
+        Assert.Equal("apply", result.Bottleneck.Resource);
+        Given.Within(0.03, 1e9 / ExecutionModel.Of(Given.Experiment(scenario)).NsOn(threads), result.Throughput.CommittedTps);
+    }
+
+    /// <summary>A quarter of the transfers go from each account to itself, and only those can overlap.</summary>
+    [Fact]
+    public void Transfers_between_two_accounts_hardly_gain_from_threads() => Assert.InRange(
+        Given.Result(Scenario(8, 6_000, "accounts: { count: 2 }") + "\ncosts: { applyPerTransaction: 1ms }").Throughput.CommittedTps,
+        950, 1_300);
+
+    [Fact]
+    public void Contracts_that_are_too_short_stay_on_one_thread()
+    {
+        const string Mix = "mix: [ { name: c, share: 100%, cpu: 1us } ]";
+
+        Assert.Equal(Given.Result(Scenario(1, 2_000, Mix, 1)).TraceHash, Given.Result(Scenario(8, 2_000, Mix, 1)).TraceHash);
+    }
+
+    [Theory]
+    [InlineData("state: disk")]
+    [InlineData("state: memory, checkpointInterval: 500ms, nonces: ordered")]
+    public void A_mix_gives_every_node_the_state_of_the_plain_model_despite_crashes(string storage)
+    {
+        RunResult result = Given.Result($$"""
+            duration: 3s
+            warmup: 0s
+            deployment: { containers: [ { role: validator, count: 3, cores: 4, memory: 2GB }, { role: business, cores: 4, memory: 2GB } ] }
+            simulation: { detail: full, irregular: 0.3 }
+            safety: { liveness: on }
+            storage: { {{storage}} }
+            node: { applyParallelism: 4 }
+            batching: { maxDelay: 50ms, maxBytes: 20KB }
+            faults: [ { at: 1s, crash: leader, restartAfter: 300ms }, { at: 2s, crash: business-1, restartAfter: 100ms } ]
+            workload:
+              accounts: { count: 50 }
+              stages: [ { rate: 500/s, for: rest } ]
+              mix:
+                - { name: transfer, share: 40% }
+                - { name: swap, share: 55%, size: 100B, cpu: 100us, reads: 3, writes: 3, hot: { accounts: 2, share: 30% } }
+                - { name: document, share: 5%, size: 12KB }
+            """);
+
+        Assert.Contains("application", result.Safety.Checked);
+        Assert.InRange(result.Throughput.Final, 1_000, 2_500);
+        Assert.True(result.Batches.ClosedBy.Bytes > 0);
+    }
+
+    [Theory]
+    [InlineData("validator-1", false)]
+    [InlineData("validator-1 business-1", true)]
+    public void Calls_enter_the_log_only_when_all_nodes_are_upgraded(string upgraded, bool isTaken)
+    {
+        IEnumerable<string> faults = upgraded.Split(' ').Select(n => $"{{ at: 1s, crash: {n}, restartAfter: 100ms, upgrade: true }}");
+
+        RunResult result = Given.Result($$"""
+            duration: 7s
+            warmup: 0s
+            deployment: { containers: [ { role: validator, cores: 2, memory: 1GB }, { role: business, cores: 2, memory: 1GB } ] }
+            simulation: { detail: full }
+            live: { protocolVersion: 5 }
+            faults: [ {{string.Join(", ", faults)}} ]
+            workload: { accounts: { count: 50 }, stages: [ { rate: 20/s, for: rest } ], mix: [ { name: c, share: 100%, cpu: 5us } ] }
+            """);
+
+        Assert.Equal(isTaken, result.Throughput.Committed > 0);
+        Assert.Equal(!isTaken, result.Throughput.Rejected == result.Throughput.Submitted);
+    }
+
+    private static string Scenario(int threads, double tps, string workload, int seconds = 20) => $$"""
+        warmup: 3s
+        duration: {{seconds}}s
+        drain: 1s
+        deployment: { containers: [ { role: validator, cores: 16, memory: 8GB }, { role: business, cores: 16, memory: 8GB } ] }
+        crypto: { scheme: none }
+        storage: { state: memory, checkpointInterval: 5s }
+        batching: { maxTransactions: 500, maxDelay: 200ms }
+        node: { applyParallelism: {{threads}} }
+        workload: { {{workload}}, stages: [ { rate: {{tps:0}}/s, for: rest } ] }
+        """;
+}
