@@ -19,6 +19,9 @@ internal sealed class Execution(BatchBody body, int size)
     /// <summary>The transactions to execute, concatenated; empty if they are not materialised.</summary>
     public ReadOnlyMemory<byte> Content { get; private set; } = body.Payload.Content;
 
+    /// <summary>Number of transactions in <see cref="Body"/>; 0 if they are not materialised.</summary>
+    public int Count => Executor is null ? Body.Payload.Content.Length / Size : Body.Reference.Count;
+
     /// <summary>Number of transactions that are left out.</summary>
     public int Repeated => Skipped.Count;
 
@@ -74,7 +77,7 @@ internal sealed class Execution(BatchBody body, int size)
     /// <summary>Leaves out transactions whose nonce is not new for their payer, and marks the nonces of the others as used.</summary>
     public void SkipUsedNonces(AccountBook accounts)
     {
-        var statuses = new NonceStatus[Body.Reference.Count];
+        var statuses = new NonceStatus[Count];
         var transfers = new TransferReader(Content.Span, Size);
         for (int i = 0; transfers.TryRead(out Transfer transfer); i++)
         {

@@ -18,7 +18,7 @@ internal sealed class OutcomeFinder(NodeId self, AccountSettings accounts, int k
     {
         bool isOwn = execution.Body.Reference.Id.Origin == self;
         ReadOnlySpan<byte> content = execution.Body.Payload.Content.Span;
-        TransferResult[] results = isOwn ? new TransferResult[execution.Body.Reference.Count] : [];
+        TransferResult[] results = isOwn ? new TransferResult[execution.Count] : [];
         var transfers = new TransferReader(content, execution.Size);
         (int skipped, int failed) = (0, 0);
         for (int i = 0; transfers.TryRead(out Transfer transfer); i++)
