@@ -1,5 +1,6 @@
 using Aurigraph.CommandLine.Tests.Running;
 using Aurigraph.Experiment;
+using Aurigraph.Live.Network;
 using Aurigraph.Units;
 using Xunit.Abstractions;
 
@@ -54,6 +55,8 @@ public sealed class UpgradeTests(ITestOutputHelper output)
         await network.ServesAsync("a node of each role is back on the previous release");
         network.Write("mix.yaml", WithCostsOfRelease(WithArchive(Scenario)), "node.applyParallelism=2",
             "workload.mix=[{name: swap, share: 90%, size: 100B, cpu: 50us, reads: 2}, {name: document, share: 10%, size: 2KB}]");
+        ConnectionException early = await Assert.ThrowsAsync<ConnectionException>(() => network.LoadAsync("mix.yaml", all));
+        Assert.Equal(RefusalKind.Version, early.Kind);
         foreach (Container container in all)
             await network.RestartAsync([container], "mix.yaml");
         await network.LoadAsync("mix.yaml", all);

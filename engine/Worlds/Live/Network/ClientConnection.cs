@@ -58,7 +58,10 @@ public sealed class ClientConnection : IFrameSink, IDisposable
         ArgumentNullException.ThrowIfNull(arrivals);
         var greeting = new Greeting(
             Handshake.Version, ConnectionKind.Client, 0, NodeId.None, node, 0, options.Window.Bytes,
-            options.ScenarioDigest, options.Cluster, Handshake.NewChallenge());
+            options.ScenarioDigest, options.Cluster, Handshake.NewChallenge())
+        {
+            Oldest = (ushort)options.OldestVersion,
+        };
         var redial = new Redial(RedialPace.ForSilence(options.ElectionTimeout), options.Time);
         (ITransport transport, GreetingAnswer answer) = await Dialer.ConnectAsync(
             address, greeting, options.Secret, options.Security, options.HandshakeTimeout, options.ElectionTimeout, redial,
