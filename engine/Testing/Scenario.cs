@@ -1,8 +1,10 @@
 using System.ComponentModel;
 using System.Runtime.InteropServices;
+using Aurigraph.Applications;
 using Aurigraph.Measurement;
 using Aurigraph.Reports;
 using Aurigraph.Scenarios;
+using Aurigraph.Scenarios.Hosting;
 using Aurigraph.Simulation;
 using Aurigraph.Units;
 using Aurigraph.Worlds;
@@ -27,7 +29,7 @@ public sealed class Scenario : IXunitSerializable
     {
     }
 
-    /// <summary>Names a scenario. <see cref="Run"/> reads it.</summary>
+    /// <summary>Names a scenario. <see cref="Run(CancellationToken)"/> reads it.</summary>
     /// <param name="file">A file relative to the test project, or the name of a catalog scenario.</param>
     public Scenario(string file)
     {
@@ -46,17 +48,37 @@ public sealed class Scenario : IXunitSerializable
     /// <param name="cancellation">Cancels the run.</param>
     /// <exception cref="XunitException">The scenario has errors. The message lists them all.</exception>
     /// <exception cref="OperationCanceledException">The run was cancelled.</exception>
-    public ScenarioRun Run(CancellationToken cancellation = default)
+    public ScenarioRun Run(CancellationToken cancellation = default) => Simulate(null, cancellation);
+
+    /// <summary>Simulates a scenario that selects your own application. Nodes execute the application's code, and its invariant is
+    /// checked, only with <c>simulation.detail: full</c>. Parallel tests may use different objects with the same name.</summary>
+    /// <param name="application">The application.</param>
+    /// <param name="cancellation">Cancels the run.</param>
+    /// <exception cref="XunitException">The scenario or the application has errors, or the scenario does not select the
+    /// application.</exception>
+    /// <exception cref="OperationCanceledException">The run was cancelled.</exception>
+    public ScenarioRun Run(IApplication application, CancellationToken cancellation = default)
+    {
+        ArgumentNullException.ThrowIfNull(application);
+        return HostedApplication.Of(application).During(() => Simulate(application, cancellation));
+    }
+
+    private ScenarioRun Simulate(IApplication? application, CancellationToken cancellation)
     {
         string path = Path.GetFullPath(_file, ProjectFolder);
         string source = File.Exists(path) || Path.HasExtension(path) ? path : _file;
         ScenarioReading reading = ScenarioReader.Read(source, _overrides);
         if (!reading.IsValid)
             throw new XunitException(string.Join('\n', reading.Errors));
+        if (application is not null && reading.Experiment.Application is null)
+            throw new XunitException($"{source} does not select the application; add `application: {application.Name}`.");
         var events = new RareEvents();
         RunResult result = SimulationRun.Execute(reading.Experiment, Identity, -1, events, null, cancellation).Result;
         cancellation.ThrowIfCancellationRequested();
-        string command = $"aurigraph-sim run {Quote(source)}{string.Concat(_overrides.Select(o => $" --set {Quote(o)}"))}";
+        if (application is not null)
+            result = result with { Warnings = [.. reading.Warnings.Select(w => new Warning(w.Code, w.Text)).Union(result.Warnings)] };
+        string program = application?.GetType().Assembly.GetName().Name ?? ProgramName.Tool;
+        string command = $"{program} run {Quote(source)}{string.Concat(_overrides.Select(o => $" --set {Quote(o)}"))}";
         return new ScenarioRun(reading.Experiment, ResultCompletion.Complete(result, reading.Experiment), events, command);
     }
 

@@ -13,6 +13,9 @@ public sealed class Caveats
     // Fields of JSON documents. Each is left out if there is nothing to say.
     private const string SoftwareField = "standIn";
     private const string CheckField = "failedCheck";
+    private const string GuessField = "applicationGuess";
+
+    private const string GuessName = "guess";
 
     private readonly StandIn? _costs;
     private readonly IReadOnlyList<Caveat> _others;
@@ -33,7 +36,8 @@ public sealed class Caveats
 
     /// <summary>For projections of these scenarios.</summary>
     public static Caveats Of(params IEnumerable<ExperimentDefinition> scenarios) =>
-        Joined(scenarios.Select(scenario => OfCosts(scenario.Costs.Software, scenario.Costs.FailedCheck)));
+        Joined(scenarios.Select(scenario => scenario.Costs).Select(costs =>
+            new Caveats(StandIn.Of(costs.Software, costs.FailedCheck, isLive: false), Guess(costs.ApplicationGuess))));
 
     /// <summary>For a run, simulated or live.</summary>
     public static Caveats Of(RunResult result)
@@ -60,7 +64,7 @@ public sealed class Caveats
     {
         string? software = ResultFile.Text((document[SoftwareField] as JsonObject)?["software"]);
         bool isLive = ResultFile.Text(document["mode"]) == "live";
-        return new Caveats(StandIn.Of(software, ResultFile.Text(document[CheckField]), isLive));
+        return new Caveats(StandIn.Of(software, ResultFile.Text(document[CheckField]), isLive), Guess(ResultFile.Text(document[GuessField])));
     }
 
     /// <summary>For a report on several results. Nothing is said twice.</summary>
@@ -88,6 +92,8 @@ public sealed class Caveats
             document[SoftwareField] = new JsonObject { ["software"] = _costs.Software, ["text"] = _costs.Text };
         if (_costs?.FailedCheck is not null)
             document[CheckField] = _costs.FailedCheck;
+        if (_others.FirstOrDefault(caveat => caveat.Name == GuessName) is { } guess)
+            document[GuessField] = guess.Text;
         return document;
     }
 
@@ -101,6 +107,8 @@ public sealed class Caveats
     /// <summary>What a report is about. A failed check adds to the scope; only other software replaces it.</summary>
     /// <param name="ofOwnNode">The sentence for a report on this project's node.</param>
     internal string Scope(string ofOwnNode) => string.Join(' ', IsOfOtherSoftware ? Sentences : Sentences.Prepend(ofOwnNode));
+
+    private static Caveat[] Guess(string? text) => text is null ? [] : [new Caveat(GuessName, text)];
 
     private static Caveat[] Scale(double slowdown, string meaning) =>
         slowdown == 1 ? [] : [new Caveat("scale", meaning) { Title = "This is a scale model." }];

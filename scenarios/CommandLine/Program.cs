@@ -7,6 +7,7 @@ using Aurigraph.CommandLine.Execution;
 using Aurigraph.CommandLine.Output;
 using Aurigraph.History;
 using Aurigraph.Live.Nodes;
+using Aurigraph.Scenarios.Hosting;
 using Aurigraph.Testbed.Processes;
 using Aurigraph.Testbed.Workers;
 using Aurigraph.Units;
@@ -42,6 +43,10 @@ public static class Program
         catch (Exception problem) when (problem is ClusterException or HistoryException)
         {
             return Terminal.Refuse($"aurigraph-sim: {problem.Message}");
+        }
+        catch (FaultyApplicationException problem)
+        {
+            return Terminal.Refuse($"aurigraph-sim: {problem.Message}.");
         }
         catch (Exception problem)
         {

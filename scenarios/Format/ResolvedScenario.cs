@@ -61,7 +61,8 @@ internal sealed record ResolvedScenario(KeyValues Root, ExperimentDefinition Ful
         IReadOnlyList<Threshold> thresholds = ScenarioChecks.Run(root, deployment, context);
         if (context.Errors.Count > 0 || deployment is null)
             return null;
-        ExperimentDefinition experiment = ExperimentBuilder.Build(root, deployment, thresholds);
+        ExperimentDefinition experiment = ApplicationBuilder.AddTo(ExperimentBuilder.Build(root, deployment, thresholds), root, context);
+        ApplicationChecks.Limits(root, experiment, context);
         MixChecks.Run(root, experiment, context);
         DetailChecks.Run(root, experiment, context);
         return context.Errors.Count > 0 ? null : new ResolvedScenario(root, experiment);

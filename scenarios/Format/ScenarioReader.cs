@@ -88,7 +88,7 @@ public static class ScenarioReader
         root.Remove(ScenarioKeys.Capsule);
         resolved.WithChaos?.Remove(ScenarioKeys.Capsule);
         IReadOnlyList<DrawnInput> inputs = [.. context.Inputs.Inputs.Select(i => InputOwner.Named(i, root)),
-            .. CostInputs.Of(root, experiment.Costs, context.Inputs)];
+            .. CostInputs.Of(root, experiment.Costs, context.Inputs), .. CostInputs.OfApplication(root, experiment, context.Inputs)];
         string Written(KeyValues values) => YamlText.Write(StatementsInOutput.Put((OutputMapping)ScenarioKeys.Root.Write(values), inputs));
         return new ScenarioReading
         {

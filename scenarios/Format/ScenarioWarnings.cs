@@ -12,6 +12,7 @@ internal static class ScenarioWarnings
     {
         WarningList warnings = new();
         MemoryAdvice.Give(experiment, warnings);
+        ApplicationAdvice.Give(experiment, root, warnings);
         CostAdvice.Give(experiment, root, warnings);
         HostAdvice.Give(experiment, warnings);
         ServiceAdvice.Give(experiment, warnings);

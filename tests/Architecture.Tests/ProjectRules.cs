@@ -66,7 +66,12 @@ internal static class ProjectRules
         ["engine/Testing"] = new(false, [Simulation, "reports", Format],
             ["Akka", "CsvHelper", "MathNet.Numerics", "Microsoft.Extensions.FileSystemGlobbing", "xunit", "YamlDotNet"]),
         ["scenarios/CommandLine"] = new(false, [Conformance, Fuzzing, History, Rollout, Studies], ["Spectre.Console", "System.CommandLine"]),
+        ["scenarios/Library"] = new(false, ["scenarios/CommandLine"], [.. PackagesOf("scenarios/CommandLine")]),
     };
+
+    /// <summary>The packages of a project and of all projects that it leads to.</summary>
+    public static IEnumerable<string> PackagesOf(string folder) => ProjectFile.All.Where(project => project.Folder == folder)
+        .SelectMany(project => project.Packages.Concat(project.References.SelectMany(PackagesOf))).Distinct();
 }
 
 /// <summary>Allowed references of one project.</summary>

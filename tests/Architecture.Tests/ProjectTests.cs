@@ -52,6 +52,10 @@ public sealed class ProjectTests
             p => Assert.DoesNotContain(p.References, r => r.StartsWith("tests/", StringComparison.Ordinal)));
 
     [Fact]
+    public void The_library_package_depends_on_every_package_of_the_tool() =>
+        Assert.Empty(ProjectRules.PackagesOf("scenarios/CommandLine").Except(Project("scenarios/Library").Packages));
+
+    [Fact]
     public void Projects_are_not_nested() =>
         Assert.All(ProjectFile.All, p =>
             Assert.DoesNotContain(ProjectFile.All, other => other != p && p.Path.StartsWith(other.Folder + "/", StringComparison.Ordinal)));

@@ -1,3 +1,5 @@
+using Aurigraph.Scenarios.Costs;
+
 namespace Aurigraph.Calibration;
 
 /// <summary>The result of a calibration.</summary>
@@ -12,6 +14,9 @@ public sealed record CalibrationResult(double KernelNs, IReadOnlyDictionary<stri
 
     /// <summary>Measured figures that have no key in cost tables, in the order of measurement.</summary>
     public IReadOnlyList<MeasuredFact> Facts { get; init; } = [];
+
+    /// <summary>The times of the user's application; null without one.</summary>
+    public ApplicationCosts? Application { get; init; }
 
     /// <summary>How many rounds over the CPU costs were made.</summary>
     public int Rounds => Costs.Where(c => c.Ratio is not null).Select(c => c.Samples).DefaultIfEmpty().Max();

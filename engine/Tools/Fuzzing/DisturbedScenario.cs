@@ -10,6 +10,7 @@ namespace Aurigraph.Fuzzing;
 public sealed class DisturbedScenario
 {
     private const int FaultsPerRun = 10;
+    private const string FullDetail = "simulation.detail=full";
 
     /// <summary>Least time to recover from the last faults.</summary>
     private static readonly Duration Recovery = Duration.FromSeconds(30);
@@ -25,9 +26,18 @@ public sealed class DisturbedScenario
         List<string> overrides = [.. scenario.Overrides, "safety.liveness=on", $"drain={Duration.Max(experiment.Drain, Recovery)}"];
         if (experiment.Faults.Count == 0)
             overrides.Add($"chaos={{ every: {Duration.Max(experiment.LoadTime / FaultsPerRun, Duration.FromMilliseconds(1))} }}");
+        if (experiment.Application is not null)
+        {
+            WhyNotExecuted = ScenarioReader.Read(scenario.File, [.. overrides, FullDetail]).Errors is [var error, ..] ? error : null;
+            if (WhyNotExecuted is null)
+                overrides.Add(FullDetail);
+        }
         _overrides = [.. overrides];
         Errors = Read(scenario.Experiment.Seed).Errors;
     }
+
+    /// <summary>Why the scenario's own application cannot be simulated in full detail, and so is not executed; usually null.</summary>
+    public ScenarioError? WhyNotExecuted { get; }
 
     /// <summary>What prevents random faults; usually empty.</summary>
     public IReadOnlyList<ScenarioError> Errors { get; }

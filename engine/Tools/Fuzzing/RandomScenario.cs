@@ -16,6 +16,9 @@ public static class RandomScenario
     /// <summary>Draws and reads the scenario of a seed, for a simulation.</summary>
     public static ScenarioReading Read(ulong seed) => Read(seed, isLive: false, mayBeFull: true);
 
+    /// <summary>Draws and reads a scenario in full detail that selects a user's application by its name.</summary>
+    public static ScenarioReading ReadWith(string application, ulong seed) => Read(seed, isLive: false, mayBeFull: true, application);
+
     /// <summary>Draws and reads the scenario that a seed has without full detail.</summary>
     internal static ScenarioReading ReadSizes(ulong seed) => Read(seed, isLive: false, mayBeFull: false);
 
@@ -26,13 +29,15 @@ public static class RandomScenario
     private static bool HasHugeAccounts(ExperimentDefinition experiment) =>
         experiment.Storage.IsOnDisk && experiment.Storage.DataSize.Bytes / experiment.Workload.Accounts.Count >= HugeAccountBytes;
 
-    private static ScenarioReading Read(ulong seed, bool isLive, bool mayBeFull)
+    private static ScenarioReading Read(ulong seed, bool isLive, bool mayBeFull, string? application = null)
     {
-        var swarm = new Swarm(seed);
+        Swarm swarm = application is null ? new Swarm(seed) : ApplicationOutline.SwarmFor(seed);
         var outline = new Outline(swarm, isLive, mayBeFull);
         swarm.Always("schema", "aurigraph.sim/1");
         swarm.Always("name", $"seed-{seed}");
         swarm.Always("seed", seed);
+        if (application is not null)
+            swarm.Always("application", application);
         swarm.Always("warmup", "0s");
         swarm.Always("duration", $"{outline.LoadMs}ms");
         // Long enough to work off the backlog of the slowest settings. Healthy runs end much earlier.

@@ -57,7 +57,7 @@ internal static class RolloutGuide
         You need Compose 2.6 or later. `HOST` is a registry with the official .NET images: that of Microsoft, or your mirror of it.
 
         ```
-        docker build -t {{ImageFile.Tag}} --build-arg REGISTRY=HOST -f Dockerfile PATH_OF_THE_SOURCES
+        docker build -t {{ImageFile.Tag}} --build-arg REGISTRY=HOST -f Dockerfile {{ImageFile.Context}}
         docker compose up -d                     # all containers
         docker compose ps                        # healthy: all nodes of a container are ready
         curl {{Trust(experiment)}}{{Gateway(experiment)}}/q/health/ready

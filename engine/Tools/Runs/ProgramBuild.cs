@@ -1,6 +1,8 @@
 using System.Reflection;
 using System.Security.Cryptography;
 using System.Text;
+using Aurigraph.Scenarios.Hosting;
+using Aurigraph.Units;
 
 namespace Aurigraph.Runs;
 
@@ -23,6 +25,10 @@ public static class ProgramBuild
     /// <summary>Like <see cref="Current"/>, but it also covers the libraries of these types.</summary>
     public static string Of(IEnumerable<Type> types) => $"{ThisMachine.Version}+{Hash(types)}";
 
+    /// <summary>A user's code decides results too, so cached results and workers of another build of it must not be used.</summary>
+    private static IReadOnlyCollection<Assembly> OfUser() => HostedApplication.OfProgram?.Code.GetType().Assembly is { } own
+        ? UserLibraries.From(own, Assembly.GetEntryAssembly() ?? own) : [];
+
     /// <summary>Hashes the identifiers that the compiler derives from the code of each library.</summary>
     private static string Hash(IEnumerable<Type> types)
     {
@@ -33,9 +39,11 @@ public static class ProgramBuild
             if (!libraries.TryAdd(library.GetName().Name!, library.ManifestModule.ModuleVersionId))
                 continue;
             foreach (AssemblyName name in library.GetReferencedAssemblies().Where(n =>
-                n.Name!.StartsWith(Prefix, StringComparison.Ordinal)))
+                n.Name!.StartsWith(Prefix, StringComparison.Ordinal) || n.Name == ProgramName.Tool))
                 next.Enqueue(Assembly.Load(name));
         }
+        foreach (Assembly library in OfUser())
+            libraries.TryAdd(library.GetName().Name!, library.ManifestModule.ModuleVersionId);
         string all = string.Join('\n', libraries.Select(l => $"{l.Key} {l.Value:N}"));
         return Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(all)))[..Digits];
     }

@@ -1,6 +1,7 @@
 using System.CommandLine;
 using Aurigraph.Calibration;
 using Aurigraph.Calibration.Calibrating;
+using Aurigraph.Calibration.Contracts;
 using Aurigraph.Calibration.CostTables;
 using Aurigraph.Calibration.Monitoring;
 using Aurigraph.CommandLine.Arguments;
@@ -8,6 +9,7 @@ using Aurigraph.CommandLine.Execution;
 using Aurigraph.CommandLine.Output;
 using Aurigraph.Runs;
 using Aurigraph.Scenarios.Costs;
+using Aurigraph.Scenarios.Hosting;
 using Aurigraph.Testbed;
 using Aurigraph.Testbed.Hosts;
 using Aurigraph.Testbed.Hosts.Serving;
@@ -48,9 +50,13 @@ internal static class CalibrateCommand
             Description = "With --cluster: the hosts to wait for, such as h1,h2,h3. Default: the hosts that join within 5 s of each other.",
             HelpName = "IDS",
         };
-        var command = new Command("calibrate", Description) { output, folder, quick, json, ids };
+        var application = new Option<bool>("--application")
+        {
+            Description = "Times only the application of your own program, in seconds. The table of --out keeps its other costs.",
+        };
+        var command = new Command("calibrate", Description) { output, folder, quick, application, json, ids };
         var hosts = new HostOptions(command, "Measures the machines of workers instead, and the latency and bandwidth between them", null);
-        var monitoring = new MonitoringOptions(command, output, quick, folder, hosts.Cluster);
+        var monitoring = new MonitoringOptions(command, output, quick, folder, hosts.Cluster, application);
         command.Validators.Add(parsed =>
         {
             if (parsed.GetValue(quick) && parsed.GetResult(output) is not null)
@@ -59,6 +65,9 @@ internal static class CalibrateCommand
                 parsed.AddError("--dir: --quick does not measure the disk; remove one of the two.");
             if (parsed.GetValue(hosts.Cluster) && parsed.GetResult(folder) is not null)
                 parsed.AddError("--dir: each host measures the disk of its own folder; give --dir to `aurigraph-sim worker`.");
+            if (parsed.GetValue(application)
+                && (parsed.GetValue(quick) || parsed.GetValue(hosts.Cluster) || parsed.GetResult(folder) is not null))
+                parsed.AddError("--application: it measures nothing else; remove --quick, --cluster and --dir.");
             if (parsed.GetValue(ids) is { } named && (!parsed.GetValue(hosts.Cluster) || !named.Split(',').All(HostOffer.IsId)))
                 parsed.AddError("--hosts: it needs --cluster, and IDs of hosts with commas between them, such as h1,h2,h3.");
         });
@@ -67,6 +76,8 @@ internal static class CalibrateCommand
             : parsed.GetValue(hosts.Cluster)
             ? Guarded(interrupt => OfCluster(() => hosts.Listen(parsed), parsed.GetValue(ids)?.Split(',').Distinct().ToArray(),
                 parsed.GetValue(output), parsed.GetValue(quick), parsed.GetValue(json), interrupt))
+            : parsed.GetValue(application)
+            ? Guarded(interrupt => OfApplication(parsed.GetValue(output), parsed.GetValue(json), interrupt))
             : parsed.GetValue(quick)
             ? Guarded(interrupt => Quick(parsed.GetValue(json), interrupt))
             : Guarded(interrupt => Full(parsed.GetValue(output), parsed.GetValue(folder) ?? ".", parsed.GetValue(json), interrupt)));
@@ -107,11 +118,32 @@ internal static class CalibrateCommand
         else
             Terminal.Print([
                 .. CalibrationText.Lines(result, table), .. CalibrationText.Facts(result), .. calibration.Notes,
-                .. CalibrationText.Disk(result, folder),
+                .. CalibrationText.Disk(result, folder), .. LinesOf(result.Application),
             ]);
         foreach (string warning in calibration.Warnings)
             Console.Error.WriteLine(warning);
         target?.Write(CalibratedTable.Text(table));
+        return Written(target);
+    }
+
+    private static int OfApplication(string? output, bool json, CancellationToken interrupt)
+    {
+        if (HostedApplication.Current is not { } application)
+            return Terminal.Refuse("aurigraph-sim: --application: this program has only the built-in application; " +
+                "use the program that passes yours to AurigraphSim.RunAsync.");
+        CostTableTarget? target = output is null ? null : CostTableTarget.Checked(output);
+        ApplicationCosts costs = ApplicationCalibration.Run(application, target, interrupt);
+        if (json)
+            Console.Out.Write(CalibrationDocument.Text(costs));
+        else
+            Terminal.Print(LinesOf(costs));
+        return Written(target);
+    }
+
+    private static string[] LinesOf(ApplicationCosts? costs) => costs?.ToYaml().TrimEnd().Split('\n') ?? [];
+
+    private static int Written(CostTableTarget? target)
+    {
         Terminal.Warn(target is null
             ? "No file was written. Use --out FILE to write a cost table for `costs: FILE`."
             : $"Written: {target.Path}; use it in a scenario as `costs: {target.AsPart}`.");

@@ -113,7 +113,7 @@ internal static class CheckCommand
             Console.Error.WriteLine($"aurigraph-sim: cancelled; {scenario.File} was not compared.");
             return null;
         }
-        var now = Golden.Of(run, scenario.Reading.ResolvedYaml);
+        var now = Golden.Of(run, scenario.Reading.ResolvedYaml, scenario.Experiment.Application);
         IReadOnlyList<string> differences = GoldenComparison.Differences(recorded.Golden, now, tolerance);
         int answer = result.Safety.Violations.Count > 0 ? ExitCode.Violation : differences.Count > 0 ? ExitCode.Failed : ExitCode.Done;
         history.Add("check", result, scenario, answer);

@@ -51,6 +51,8 @@ internal static class CompletionCommand
         command.SetAction(parsed =>
         {
             string script = parsed.GetValue(shell) switch { "bash" => Bash, "zsh" => Zsh, _ => PowerShell };
+            script = script.Replace(ProgramName.Tool, ProgramName.Text, StringComparison.Ordinal)
+                .Replace("_aurigraph_sim", $"_{ProgramName.Text.Replace('-', '_')}", StringComparison.Ordinal);
             Console.Out.Write(parsed.GetValue(json) ? JsonText.Of(new JsonObject { ["script"] = script }) : $"{script}\n");
             return ExitCode.Done;
         });

@@ -1,4 +1,5 @@
 using System.CommandLine;
+using Aurigraph.Applications;
 using Aurigraph.CommandLine.Arguments;
 using Aurigraph.CommandLine.Execution;
 using Aurigraph.CommandLine.Output;
@@ -8,6 +9,7 @@ using Aurigraph.Reports.Output;
 using Aurigraph.Runs.Progress;
 using Aurigraph.Scenarios;
 using Aurigraph.Scenarios.Capsules;
+using Aurigraph.Scenarios.Hosting;
 
 namespace Aurigraph.CommandLine.Commands;
 
@@ -53,8 +55,26 @@ internal static class FuzzCommand
             if (disturbed.Errors is { Count: > 0 } errors)
                 return Terminal.Refuse([.. errors.Select(e => e.ToString()), "No fault can be drawn for this scenario; nothing was run."]);
             scenarioOf = disturbed.Read;
-            caveats = Caveats.Of(scenario.Experiment);
+            caveats = WithDoubts(Caveats.Of(scenario.Experiment), scenario.Experiment.Application);
+            if (disturbed.WhyNotExecuted is { } why)
+                caveats = caveats.With(new Caveat("untested", $"The application's code was not run, as that needs full detail: {why}."));
         }
+        else if (!request.IsCore && HostedApplication.Current is { } application)
+        {
+            if (application.Problems is [_, ..] problems)
+                return Terminal.Refuse([.. problems.Select(problem => $"aurigraph-sim: {problem}."), "Nothing was run."]);
+            scenarioOf = seed => RandomScenario.ReadWith(application.Code.Name, seed);
+            caveats = WithDoubts(caveats, application.Code);
+        }
+        return Run(scenarioOf, caveats, request, place, folder, json);
+    }
+
+    private static Caveats WithDoubts(Caveats caveats, IApplication? application) => application is null ? caveats
+        : HostedApplication.Of(application).Doubts.Aggregate(caveats, (all, doubt) => all.With(new Caveat("warning", doubt)));
+
+    private static int Run(
+        Func<ulong, ScenarioReading> scenarioOf, Caveats caveats, FuzzRequest request, JobPlace place, string folder, bool json)
+    {
         if (!IsWritable(folder))
             return Terminal.Refuse($"aurigraph-sim: --out {folder}: this folder cannot be written; name another one. Nothing was run.");
         using var interrupt = new Interrupt();

@@ -1,5 +1,6 @@
 using System.Diagnostics;
 using System.Reflection;
+using Aurigraph.Units;
 
 namespace Aurigraph.CommandLine.Execution;
 
@@ -7,7 +8,7 @@ namespace Aurigraph.CommandLine.Execution;
 internal static class ThisProcess
 {
     /// <summary>Whether this process was started as this program, and does not merely call it.</summary>
-    public static bool IsProgram => Assembly.GetEntryAssembly() == typeof(ThisProcess).Assembly;
+    public static bool IsProgram => ProgramName.IsOfUser || Assembly.GetEntryAssembly() == typeof(ThisProcess).Assembly;
 
     /// <summary>Peak physical memory so far, in bytes; null if the system does not report it.</summary>
     public static long? PeakMemory

@@ -182,6 +182,23 @@ internal static class CostTableBuilder
                 inputs.TakeOver(ofBase, table.PathOf(key));
         }
         MergeVerifyCosts(table, from, scheme, ofBase, inputs);
+        MergeApplication(table, from, ofBase, inputs);
+    }
+
+    /// <summary>A table that names an application takes nothing from the times of its base, which may be another application's.</summary>
+    private static void MergeApplication(KeyValues table, KeyValues from, InputList ofBase, InputList inputs)
+    {
+        if (!from.TryGet(CostKeys.Application, out KeyValues? other))
+            return;
+        if (!table.TryGet(CostKeys.Application, out KeyValues? own))
+            table.Set(CostKeys.Application, own = new KeyValues(other.Group, other.Node, other.Path), null);
+        if (own.Has(ApplicationCostKeys.Name))
+            return;
+        foreach (Key key in other.Group.Keys.Where(k => other.Has(k) && !own.Has(k)))
+        {
+            own.Set(key, other.Value(key), null);
+            inputs.TakeOver(ofBase, own.PathOf(key));
+        }
     }
 
     private static void MergeVerifyCosts(KeyValues table, KeyValues from, SignatureScheme scheme, InputList ofBase, InputList inputs)

@@ -11,6 +11,7 @@ internal static class ScenarioChecks
     /// <returns>The thresholds without errors.</returns>
     public static IReadOnlyList<Threshold> Run(KeyValues root, Deployment? deployment, ReadContext context)
     {
+        ApplicationChecks.Run(root, context);
         ConsensusChecks.Run(root, context);
         ProtocolChecks.Run(root, context);
         CapacityChecks.Run(root, context);

@@ -24,6 +24,9 @@ public sealed record CostTableContent
     /// <summary>Nanoseconds per operation of each reference kernel in the table, by name.</summary>
     public IReadOnlyDictionary<string, double> Kernel { get; init; } = new SortedDictionary<string, double>(StringComparer.Ordinal);
 
+    /// <summary>The CPU times of a user's application; null if not stated.</summary>
+    public ApplicationCosts? Application { get; init; }
+
     /// <summary>All costs in the order of the format. Each signature scheme has its own entry.</summary>
     public required IReadOnlyList<CostStatement> Costs { get; init; }
 }

@@ -59,6 +59,19 @@ public static class CostTableFile
         return text;
     }
 
+    /// <summary>Replaces the times of an application in the text of a table, and keeps all other lines.</summary>
+    /// <returns>The new text; null if the keys of the table do not begin their lines.</returns>
+    public static string? WithApplication(string text, ApplicationCosts costs)
+    {
+        string[] lines = text.TrimEnd().Split('\n');
+        string[] before = [.. lines.TakeWhile(line => !line.StartsWith($"{CostKeys.Application.Name}:", StringComparison.Ordinal))];
+        IEnumerable<string> after = lines.Skip(before.Length + 1).SkipWhile(line => line.Length == 0 || char.IsWhiteSpace(line[0]));
+        string changed = string.Join('\n', [.. before, costs.ToYaml().TrimEnd(), .. after, ""]);
+        ReadContext context = new(new ScenarioErrors(), new PartFiles(Catalog.BuiltIn));
+        return YamlTree.Load(changed, Nowhere, context.Errors) is { } node && CostKeys.Group.TryRead(node, "", context, out _)
+            ? changed : null;
+    }
+
     private static CostTableContent Content(KeyValues table)
     {
         SortedDictionary<string, double> kernel = new(StringComparer.Ordinal);
@@ -76,6 +89,7 @@ public static class CostTableFile
             Machine = table.GetOr(CostKeys.MeasuredOn, null),
             Version = table.GetOr(CostKeys.Version, null),
             Kernel = kernel,
+            Application = ApplicationCosts.In(table),
             Costs = [.. CostKeys.Costs.Where(table.Has).SelectMany(key => Statements(key, table))],
         };
     }
@@ -128,6 +142,8 @@ public static class CostTableFile
         foreach (Key<double> key in KernelKeys.All.Where(k => content.Kernel.ContainsKey(k.Name)))
             kernel.Set(key, content.Kernel[key.Name], null);
         table.Set(CostKeys.Kernel, kernel, null);
+        if (content.Application is { } application)
+            table.Set(CostKeys.Application, application.ToValues(), null);
         foreach (CostStatement cost in content.Costs)
             Set(table, byScheme, cost);
         table.Set(CostKeys.VerifySignature, new Either<Stated<double>>(null, byScheme), null);

@@ -98,6 +98,9 @@ internal static class CostKeys
     public static readonly Key<Duration> Quantum = new("quantum", Quantities.Time.Positive(),
         "Longest time that a job uses a core without interruption.") { DefaultNote = FromBase };
 
+    public static readonly Key<KeyValues> Application = new("application", ApplicationCostKeys.Group,
+        "CPU times of your own application, as `calibrate` measures them.") { DefaultNote = "from `base`, else a guess" };
+
     /// <summary>The costs of this project's node, in the order of <see cref="NodeCostKey.All"/>.</summary>
     public static readonly IReadOnlyList<Key> OfNode = [.. NodeCostKey.All.Select(NodeKey)];
 
@@ -117,7 +120,7 @@ internal static class CostKeys
     /// <summary>Optional facts about the origin of a table.</summary>
     public static readonly IReadOnlyList<Key> Origins = [Software, FailedCheck, Date, MeasuredOn, Version, Kernel];
 
-    public static readonly GroupShape Group = new("a cost table", [Name, Base, .. Origins, .. Costs]);
+    public static readonly GroupShape Group = new("a cost table", [Name, Base, .. Origins, .. Costs, Application]);
 
     private static Key NodeKey(NodeCostKey key) => key.Unit switch
     {

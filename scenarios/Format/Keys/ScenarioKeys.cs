@@ -53,6 +53,10 @@ internal static class ScenarioKeys
         "CPU time of each operation, and speed of the disk.") { Default = "reference" };
     public static readonly Key<KeyValues> Machine = new("machine", NodeKeys.Machine,
         "How the target machine differs from the one that the costs were measured on.") { Default = "{}" };
+    public static readonly Key<string> Application = new("application", TextShape.Name,
+        "Transaction logic that the nodes run: the built-in `payments`, or the application of your own program.")
+        { DefaultNote = "`payments`" };
+
     public static readonly Key<KeyValues> Workload = new("workload", WorkloadKeys.Group, "Load that clients offer.") { IsRequired = true };
     public static readonly Key<IReadOnlyList<ListItem<KeyValues>>> Faults = new("faults",
         new ListShape<KeyValues>(FaultKeys.Shape, 0, 1_000),
@@ -80,6 +84,6 @@ internal static class ScenarioKeys
         "Settings of live runs: addresses, certificates and share of the cores.") { DefaultNote = "a cluster on this machine" };
 
     public static readonly GroupShape Root = new("a scenario", Schema, Name, Description, Seed, Warmup, Duration, Drain, Deployment,
-        Network, Consensus, Batching, Observers, Mempool, Node, Runtime, Storage, Crypto, Costs, Machine, Workload, Faults, Chaos,
-        Thresholds, Safety, Simulation, Live, Capsule);
+        Network, Consensus, Batching, Observers, Mempool, Node, Runtime, Storage, Crypto, Costs, Machine, Application, Workload, Faults,
+        Chaos, Thresholds, Safety, Simulation, Live, Capsule);
 }

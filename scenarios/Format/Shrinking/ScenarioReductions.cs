@@ -12,6 +12,7 @@ public static class ScenarioReductions
     [
         ScenarioKeys.Schema.Name, ScenarioKeys.Name.Name, ScenarioKeys.Seed.Name, ScenarioKeys.Drain.Name, ScenarioKeys.Safety.Name,
         ScenarioKeys.Thresholds.Name, ScenarioKeys.Duration.Name, ScenarioKeys.Warmup.Name, ScenarioKeys.Storage.Name,
+        ScenarioKeys.Application.Name,
     ];
 
     /// <summary>Numbers that a smaller case may have less of, by key.</summary>

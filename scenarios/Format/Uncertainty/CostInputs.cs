@@ -1,4 +1,5 @@
 using Aurigraph.Experiment;
+using Aurigraph.Scenarios.Costs;
 using Aurigraph.Scenarios.Keys;
 using Aurigraph.Scenarios.Shapes;
 using Aurigraph.Scenarios.Yaml;
@@ -23,6 +24,25 @@ internal static class CostInputs
             if (Form(key).Spread(value, uncertainty, path, group.At(key)) is { } input)
                 yield return value.Source is null ? input with { Input = input.Input with { Source = "machine.uncertainty" } } : input;
         }
+    }
+
+    /// <summary>The factor on the times of a user's application, if it is uncertain. Guessed times may be ten times too high or too
+    /// low.</summary>
+    public static IEnumerable<DrawnInput> OfApplication(KeyValues root, ExperimentDefinition experiment, InputList stated)
+    {
+        const double UncertaintyOfGuess = 9;
+        KeyValues table = root.Get(ScenarioKeys.Costs);
+        string path = KeyValues.Join(table.PathOf(CostKeys.Application), ApplicationCostKeys.Factor.Name);
+        if (experiment.Application is null || stated.Has(path))
+            yield break;
+        Stated<double> factor = ApplicationCosts.FactorIn(table);
+        (double uncertainty, string source) = experiment.Costs.ApplicationGuess is null
+            ? ((factor.Uncertainty ?? 0) + experiment.Machine.Uncertainty, factor.Source ?? "machine.uncertainty")
+            : (UncertaintyOfGuess, "guess: this version of the application was not timed");
+        if (uncertainty == 0)
+            yield break;
+        yield return ApplicationCostKeys.FactorShape.Spread(
+            factor with { Source = source }, uncertainty, path, root.At(ScenarioKeys.Application))!;
     }
 
     private static (Key Key, KeyValues Group) Place(KeyValues table, string name, SignatureScheme scheme)

@@ -22,6 +22,10 @@ public sealed partial record CostTable
     /// <summary>What was far off when the costs were checked against the past of their network; null if nothing was.</summary>
     public string? FailedCheck { get; init; }
 
+    /// <summary>Sentences on why the CPU time of the user's application is a guess; null if it was measured, or without such an
+    /// application. The times themselves are in the workload's mix.</summary>
+    public string? ApplicationGuess { get; init; }
+
     /// <summary>CPU time per network message at each end, nanoseconds.</summary>
     public required double MessageConstantNs { get; init; }
 

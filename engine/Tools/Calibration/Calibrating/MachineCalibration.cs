@@ -1,3 +1,4 @@
+using Aurigraph.Calibration.Contracts;
 using Aurigraph.Calibration.CostTables;
 using Aurigraph.Calibration.Fitting;
 using Aurigraph.Calibration.Fitting.ReferenceRuns;
@@ -7,6 +8,7 @@ using Aurigraph.Measurement;
 using Aurigraph.Runs;
 using Aurigraph.Runs.Progress;
 using Aurigraph.Scenarios.Costs;
+using Aurigraph.Scenarios.Hosting;
 using Aurigraph.Testbed;
 
 namespace Aurigraph.Calibration.Calibrating;
@@ -30,15 +32,17 @@ public sealed record MachineCalibration(CalibrationResult Result, IReadOnlyList<
     /// <param name="display">Shows the progress.</param>
     /// <param name="cancellation">Cancels the calibration.</param>
     /// <exception cref="LiveRunException">The machine is too small, or a reference network failed. The message has the remedy.</exception>
+    /// <exception cref="FaultyApplicationException">The user's application cannot be timed.</exception>
     /// <exception cref="IOException">The folder cannot be written.</exception>
     /// <exception cref="OperationCanceledException">The calibration was cancelled.</exception>
     public static MachineCalibration Run(IReadOnlyList<ReferenceNetwork> networks, CalibrationEffort effort, string folder,
         IProgressDisplay display, CancellationToken cancellation)
     {
         ReferenceRunner.RequireRoom(ThisMachine.Memory, new DriveInfo(Path.GetFullPath(folder)).AvailableFreeSpace, folder);
+        ApplicationCosts? application = HostedApplication.Current is { } own ? ApplicationTiming.Of(own, cancellation) : null;
         CalibrationResult timed;
         using (var progress = new CalibrationProgressLine(display))
-            timed = new Calibrator(effort, progress.Show, cancellation).Run(folder);
+            timed = new Calibrator(effort, progress.Show, cancellation).Run(folder) with { Application = application };
         double yield = SiblingThreads.Yield();
         using var runner = new ReferenceRunner(TableOf(timed), folder, display, cancellation);
         IReadOnlyList<(ExperimentDefinition Experiment, LiveOutcome Seen)> runs = runner.Run(networks);

@@ -32,9 +32,10 @@ public static class CalibratedTable
         {
             Name = name,
             Date = now.ToString("yyyy-MM-dd", CultureInfo.InvariantCulture),
-            Machine = $"{machine.Cores} cores, {machine.Cpu}, {machine.Os}, {machine.Runtime}",
+            Machine = MachineText(machine),
             Version = ProgramRelease.Version,
             Kernel = kernel,
+            Application = result.Application,
             Costs = [.. reference.Costs.Select(cost => result.Costs.FirstOrDefault(m => m.Key == cost.Key) is { } measured
                 ? Statement(measured) : Unmeasured(cost))],
         };
@@ -45,6 +46,10 @@ public static class CalibratedTable
         table,
         "CPU time of each operation on one core of this machine, and speed of its disk. Written by `aurigraph-sim calibrate`.",
         "Costs whose source begins with `reference` were not measured here. They come from the reference table.");
+
+    /// <summary>How a table names the machine that it was measured on.</summary>
+    internal static string MachineText(MachineEnvironment machine) =>
+        $"{machine.Cores} cores, {machine.Cpu}, {machine.Os}, {machine.Runtime}";
 
     /// <summary>Rounds a number to three significant digits.</summary>
     internal static double Rounded(double value)

@@ -41,10 +41,14 @@ public static class CalibrationDocument
             c.Cost.Source,
         }),
         result.Facts,
+        result.Application,
         Notes = notes ?? [],
         Warnings = warnings ?? [],
         Disk = new { Folder = folder, Sets = DiskSettings.Of(result).Select(s => new { s.Key, s.Value }) },
     });
+
+    /// <summary>Writes the times of a user's application.</summary>
+    public static string Text(ApplicationCosts costs) => Write(new { Schema = "aurigraph.sim/application/1", Application = costs });
 
     /// <summary>Writes the speed factors of this machine.</summary>
     public static string Text(MeasuredMachine factors, CostTableContent reference) => Write(new

@@ -1,3 +1,5 @@
+using System.Text.Json.Serialization;
+using Aurigraph.Applications;
 using Aurigraph.Measurement;
 using Aurigraph.Runs;
 using Aurigraph.Units;
@@ -19,6 +21,10 @@ public sealed record Golden
     /// <summary>Commit of the program that recorded it; null if it is not known.</summary>
     public string? Commit { get; init; }
 
+    /// <summary>Name and version of the user's application, such as <c>smallbank version 1</c>; null for the built-in one.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? Application { get; init; }
+
     /// <summary>Hash of the whole trace.</summary>
     public required string TraceHash { get; init; }
 
@@ -32,11 +38,12 @@ public sealed record Golden
     public required IReadOnlyList<GoldenBlock> Blocks { get; init; }
 
     /// <summary>Creates the record of a run.</summary>
-    public static Golden Of(CompletedRun run, string resolvedYaml) => new()
+    public static Golden Of(CompletedRun run, string resolvedYaml, IApplication? application = null) => new()
     {
         Schema = CurrentSchema,
         Version = run.Result.Version,
         Commit = ProgramRelease.Commit,
+        Application = application is null ? null : $"{application.Name} version {application.Version}",
         TraceHash = run.Result.TraceHash,
         Figures = KeyFigures(run.Result),
         Scenario = resolvedYaml.TrimEnd().Split('\n'),

@@ -1,4 +1,5 @@
 using System.Globalization;
+using Aurigraph.Applications.Mixes;
 using Aurigraph.Units;
 
 namespace Aurigraph.History.Regression;
@@ -14,7 +15,7 @@ public static class GoldenComparison
     public static IReadOnlyList<string> Differences(Golden stored, Golden now, double? tolerance)
     {
         List<string> figures = [.. Figures(stored, now, tolerance ?? 0)];
-        if (figures.Count == 0
+        if (figures.Count == 0 && stored.Application == now.Application
             && (tolerance is not null || (stored.TraceHash == now.TraceHash && FirstDifferingBlock(stored.Blocks, now.Blocks) < 0)))
             return [];
         // Another release resolves the same file to other defaults and costs. Those keys are the likely cause of changed figures.
@@ -39,6 +40,8 @@ public static class GoldenComparison
 
     private static IEnumerable<string> Origin(Golden stored, Golden now)
     {
+        if (stored.Application != now.Application)
+            yield return $"application: was {stored.Application ?? Payments.OwnName}, is {now.Application ?? Payments.OwnName}";
         if (stored.Version != now.Version)
         {
             yield return $"recorded by version {ProgramRelease.TextOf(stored.Version, stored.Commit)}, " +

@@ -1,4 +1,5 @@
 using Aurigraph.Experiment;
+using Aurigraph.Units;
 
 namespace Aurigraph.Rollout.Compose;
 
@@ -11,17 +12,7 @@ internal static class ImageFile
     /// <summary>Path of the list of files to leave out of the build. The builder finds it by this name.</summary>
     public const string IgnorePath = "Dockerfile.dockerignore";
 
-    /// <summary>Name of the image.</summary>
-    public const string Tag = "aurigraph-sim:local";
-
-    /// <summary>Path of the program in the image.</summary>
-    public const string Program = "/program/aurigraph-sim.dll";
-
-    /// <summary>The content of the Dockerfile.</summary>
-    public static string Text => $$"""
-        # Build it: docker build -t aurigraph-sim:local --build-arg REGISTRY=HOST -f THIS_FILE PATH_OF_THE_SOURCES
-        # HOST is a registry with the official .NET images: that of Microsoft, or your mirror of it.
-        ARG REGISTRY
+    private const string FromSources = """
         ARG SDK_IMAGE=${REGISTRY}/dotnet/sdk:10.0
         ARG RUNTIME_IMAGE=${REGISTRY}/dotnet/aspnet:10.0
 
@@ -33,6 +24,32 @@ internal static class ImageFile
         FROM ${RUNTIME_IMAGE}
         WORKDIR /program
         COPY --from=build /program .
+        """;
+
+    /// <summary>Only the user knows how to build their program, and where its packages come from.</summary>
+    private const string FromPublished = """
+        ARG RUNTIME_IMAGE=${REGISTRY}/dotnet/aspnet:10.0
+
+        FROM ${RUNTIME_IMAGE}
+        WORKDIR /program
+        COPY . .
+        """;
+
+    /// <summary>Name of the image.</summary>
+    public static string Tag => $"{ProgramName.Text.ToLowerInvariant()}:local";
+
+    /// <summary>Path of the program in the image.</summary>
+    public static string Program => $"/program/{ProgramName.Text}.dll";
+
+    /// <summary>The placeholder for the folder that the image is built from.</summary>
+    public static string Context => ProgramName.IsOfUser ? "OUTPUT_OF_DOTNET_PUBLISH" : "PATH_OF_THE_SOURCES";
+
+    /// <summary>The content of the Dockerfile.</summary>
+    public static string Text => $$"""
+        # Build it: docker build -t {{Tag}} --build-arg REGISTRY=HOST -f THIS_FILE {{Context}}
+        # HOST is a registry with the official .NET images: that of Microsoft, or your mirror of it.
+        ARG REGISTRY
+        {{(ProgramName.IsOfUser ? FromPublished : FromSources)}}
         # A new volume takes over the owner and permissions of this folder.
         RUN mkdir -p /var/lib/aurigraph && chown "$APP_UID" /var/lib/aurigraph
         USER $APP_UID

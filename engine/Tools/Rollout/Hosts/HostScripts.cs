@@ -2,6 +2,7 @@ using Aurigraph.Rollout.Compose;
 using Aurigraph.Rollout.Gateway;
 using Aurigraph.Rollout.Monitoring;
 using Aurigraph.Rollout.Services;
+using Aurigraph.Units;
 using static System.FormattableString;
 
 namespace Aurigraph.Rollout.Hosts;
@@ -33,7 +34,7 @@ internal static class HostScripts
 
     private static string Start(HostPlan host, string units)
     {
-        List<string> programs = host.Containers.Count > 0 ? ["aurigraph-sim"] : [];
+        List<string> programs = host.Containers.Count > 0 ? [ProgramName.Text] : [];
         List<string> files = ["scenario.yaml"];
         if (host.IsNamed)
             files.Add(ListenPath);

@@ -3,6 +3,8 @@ using System.Runtime.CompilerServices;
 using System.Text.Json;
 using System.Text.Json.Serialization;
 using System.Text.Json.Serialization.Metadata;
+using Aurigraph.Applications;
+using Aurigraph.Scenarios.Hosting;
 using Aurigraph.Units;
 
 namespace Aurigraph.Runs.Jobs;
@@ -16,7 +18,7 @@ internal static class JobJson
         TypeInfoResolver = JsonTypeInfoResolver.Combine(new OwnFields(), new DefaultJsonTypeInfoResolver()),
         NumberHandling = JsonNumberHandling.AllowNamedFloatingPointLiterals,
         IncludeFields = true, // Those of tuples.
-        Converters = { new NodeNames() },
+        Converters = { new NodeNames(), new ApplicationNames() },
     };
 
     public static string Write(object value) => JsonSerializer.Serialize(value, value.GetType(), Options);
@@ -63,6 +65,19 @@ internal static class JobJson
 
         private static IEnumerable<FieldInfo> FieldsOf(Type? type) =>
             type is null ? [] : FieldsOf(type.BaseType).Concat(type.GetFields(Declared).OrderBy(f => f.MetadataToken));
+    }
+
+    /// <summary>Code does not travel. The other process has the same application, because it is the same program.</summary>
+    private sealed class ApplicationNames : JsonConverter<IApplication>
+    {
+        public override IApplication Read(ref Utf8JsonReader reader, Type typeToConvert, JsonSerializerOptions options) =>
+            HostedApplication.Current?.Code is { } own && reader.ValueTextEquals(NameOf(own))
+                ? own : throw new JsonException($"This program does not have the application {reader.GetString()}.");
+
+        public override void Write(Utf8JsonWriter writer, IApplication value, JsonSerializerOptions options) =>
+            writer.WriteStringValue(NameOf(value));
+
+        private static string NameOf(IApplication application) => $"{application.Name} version {application.Version}";
     }
 
     /// <summary>Nodes are also keys of dictionaries, which have to be strings.</summary>

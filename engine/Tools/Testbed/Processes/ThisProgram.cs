@@ -1,10 +1,10 @@
+using Aurigraph.Units;
+
 namespace Aurigraph.Testbed.Processes;
 
 /// <summary>Finds the command that starts a process of this program.</summary>
 public static class ThisProgram
 {
-    private const string Name = "aurigraph-sim";
-
     /// <summary>The command: the executable of the program if there is one, otherwise the runtime with the program's assembly.</summary>
     /// <exception cref="LiveRunException">There is no executable, and the runtime is not known.</exception>
     public static ProgramCommand Command => CommandFor(Environment.ProcessPath, AppContext.BaseDirectory);
@@ -15,7 +15,7 @@ public static class ThisProgram
     /// <exception cref="LiveRunException">There is no executable, and the runtime is not known.</exception>
     internal static ProgramCommand CommandFor(string? process, string folder)
     {
-        string assembly = Path.Combine(folder, $"{Name}.dll");
+        string assembly = Path.Combine(folder, $"{ProgramName.Text}.dll");
         string executable = Path.ChangeExtension(assembly, OperatingSystem.IsWindows() ? ".exe" : null);
         if (File.Exists(executable))
             return new ProgramCommand(executable, []);

@@ -1,0 +1,37 @@
+using Aurigraph.Applications;
+using Aurigraph.Applications.Mixes;
+
+namespace Aurigraph.Scenarios.Hosting;
+
+/// <summary>Checks the name, the version and the kinds that an application declares.</summary>
+internal static class DeclarationRules
+{
+    private const int NameMax = 64;
+
+    private static readonly string NameRule = $"use 1 to {NameMax} lower-case letters, digits and hyphens";
+
+    /// <summary>The problems, each with its remedy.</summary>
+    public static IEnumerable<string> BrokenBy(IApplication application)
+    {
+        string type = application.GetType().Name;
+        if (!IsName(application.Name))
+            yield return $"{type}.Name is `{application.Name}`; {NameRule}";
+        if (application.Name == Payments.OwnName)
+            yield return $"{type}.Name is `{Payments.OwnName}`, which is the built-in application; choose another name";
+        if (application.Version < 1)
+            yield return $"{type}.Version is {application.Version}; use 1 or more";
+        IReadOnlyList<string> kinds = application.Kinds ?? [];
+        if (kinds.Count is 0 or > TransactionMix.KindsMax)
+            yield return $"{type}.Kinds has {kinds.Count} names; list 1 to {TransactionMix.KindsMax} kinds of transactions";
+        foreach (IGrouping<string, string> kind in kinds.GroupBy(name => name, StringComparer.Ordinal))
+        {
+            if (!IsName(kind.Key))
+                yield return $"{type}.Kinds contains `{kind.Key}`; {NameRule}";
+            else if (kind.Skip(1).Any())
+                yield return $"{type}.Kinds contains `{kind.Key}` more than once; give each kind its own name";
+        }
+    }
+
+    private static bool IsName(string? text) =>
+        text is { Length: > 0 and <= NameMax } && text.All(c => char.IsAsciiLetterLower(c) || char.IsAsciiDigit(c) || c == '-');
+}

@@ -1,0 +1,69 @@
+using Aurigraph.Applications;
+using Aurigraph.Applications.Mixes;
+using Aurigraph.Experiment;
+using Aurigraph.Experiment.Settings;
+using Aurigraph.Units;
+
+namespace Aurigraph.Scenarios.Hosting;
+
+/// <summary>A sample of the transactions that an application generates. Its seed is fixed, so it is the same for every run of a scenario.
+/// Not thread-safe.</summary>
+public sealed class SampledLoad
+{
+    private const int TransactionsMax = 20_000;
+    private const long BytesMax = 256_000_000;
+
+    private readonly IApplication _application;
+    private readonly TransactionDraft _draft;
+    private readonly int _kinds;
+    private long _bytes;
+
+    /// <summary>Begins a sample for a ledger with these accounts.</summary>
+    public SampledLoad(IApplication application, Accounts accounts)
+    {
+        var draws = new SeededGenerator(1);
+        _draft = new TransactionDraft(draws, new AccountDraw(accounts, draws.Derive("accounts")).Next, accounts.Count);
+        (_application, _kinds) = (application, application.Kinds.Count);
+    }
+
+    /// <summary>The number of transactions so far.</summary>
+    public int Count { get; private set; }
+
+    /// <summary>Whether the sample is large enough: 20,000 transactions, or 256 MB.</summary>
+    public bool IsComplete => Count >= TransactionsMax || _bytes >= BytesMax;
+
+    private string Method => $"{_application.GetType().Name}.{nameof(IApplication.Generate)}";
+
+    /// <summary>Generates a transaction, which is valid until the next call.</summary>
+    /// <exception cref="FaultyApplicationException">The generator threw, or chose a kind that does not exist.</exception>
+    public Transaction Next()
+    {
+        Count++;
+        _draft.Begin(_draft.NextAccount());
+        try
+        {
+            _application.Generate(_draft);
+        }
+        catch (Exception thrown) when (thrown is not OutOfMemoryException)
+        {
+            throw new FaultyApplicationException($"{Method} threw {thrown.GetType().Name} for transaction {Count} with " +
+                $"{Counted.Of(_draft.AccountCount, "account")}: {thrown.Message.TrimEnd('.')}; " +
+                "correct the method, or change `workload.accounts.count`", thrown);
+        }
+        if (_draft.Kind >= _kinds)
+            throw new FaultyApplicationException($"{Method} chose kind {_draft.Kind}; choose a position in Kinds, from 0 to {_kinds - 1}");
+        _bytes += CallLimits.SizeOf(_draft.Made);
+        return _draft.Made;
+    }
+
+    /// <summary>Like <see cref="Next()"/>, but checks that a second sample at the same position gets the same transaction.</summary>
+    internal Transaction Next(SampledLoad twin)
+    {
+        Transaction made = Next(), again = twin.Next();
+        return made.Kind == again.Kind && made.Writes.SequenceEqual(again.Writes) && made.Reads.SequenceEqual(again.Reads)
+            && made.Data.SequenceEqual(again.Data)
+            ? made
+            : throw new FaultyApplicationException($"{Method} made two different transactions from the same random numbers; " +
+                "keep no state in the application, and take every choice from the draft");
+    }
+}
