@@ -11,7 +11,8 @@ public static class LedgerWords
     public static string Outside(string figures) => $"far outside the validated range, so its error is unknown: {figures}";
 
     /// <summary>The mean absolute error of each metric, and the designs that it was measured on.</summary>
-    internal static string Errors(ErrorLedger ledger) => ledger.Range is not { } range ? "not measured; run `aurigraph-sim accuracy --live`"
+    internal static string Errors(ErrorLedger ledger) =>
+        ledger.Range is not { } range ? $"not measured; run `{ProgramName.Text} accuracy --live`"
         : string.Join(", ", ledger.Metrics.Select(m => $"{m.Metric.Words} {AccuracyWords.Plain(m.MeanAbsolute)}"))
             + $"; means over {NumberFormat.Plural(ledger.Designs, "live design")} of up to {NumberFormat.Count(range.Most.Nodes)} nodes";
 

@@ -21,8 +21,8 @@ public sealed class ResultFile
 
     private const int DepthMax = 64;
 
-    private const string Remedy =
-        "Give a folder that `aurigraph-sim run` or `aurigraph-sim capacity` wrote, or the summary.json or capacity.json in it.";
+    private static readonly string Remedy =
+        $"Give a folder that `{ProgramName.Text} run` or `{ProgramName.Text} capacity` wrote, or the summary.json or capacity.json in it.";
 
     private ResultFile(string path, string name, ResultKind kind, JsonObject document) =>
         (Path, Name, Kind, Document) = (path, name, kind, document);

@@ -44,7 +44,7 @@ internal static class PageLists
         bool isLive = result.Mode == Live;
         MachineEnvironment machine = result.Environment;
         string[] parts = [Counted.Of(machine.Cores, "core"), machine.Cpu, machine.Os, machine.Runtime];
-        string again = options.ReplayCommand ?? $"aurigraph-sim run scenario.yaml --seed {result.Seed}{(isLive ? " --live" : "")}";
+        string again = options.ReplayCommand ?? $"{ProgramName.Text} run scenario.yaml --seed {result.Seed}{(isLive ? " --live" : "")}";
         Fact[] facts =
         [
             new(isLive ? "Measured" : "Projected", Software(result)),

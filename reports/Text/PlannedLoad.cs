@@ -46,7 +46,7 @@ internal static class PlannedLoad
             || (result.Faults.Count > 0 && Shortfall.Of(result)?.Word != Shortfall.Overloaded) || experiment.Workload.PeakRate <= 0)
             return null;
         (string metric, double limitMs) = FinalityLimit(experiment);
-        return $"aurigraph-sim plan {scenario} --target \"{Rate(experiment.Workload.PeakRate)}, finality.{metric} < {Time(limitMs)}\"";
+        return $"{ProgramName.Text} plan {scenario} --target \"{Rate(experiment.Workload.PeakRate)}, finality.{metric} < {Time(limitMs)}\"";
     }
 
     private static (string Metric, double LimitMs) FinalityLimit(ExperimentDefinition experiment) =>

@@ -18,7 +18,7 @@ internal static class Remedies
             [new($"Memory of {CapacityWords.Role(full.Role)} containers", NumberFormat.Bytes(full.Limit),
                 NumberFormat.Bytes(Enough(full.Peak)))],
         Ground.LowEndBelow low =>
-            [new("Margin", $"the low end is {NumberFormat.Short(low.Low)} TPS", "the design that aurigraph-sim plan recommends")],
+            [new("Margin", $"the low end is {NumberFormat.Short(low.Low)} TPS", $"the design that {ProgramName.Text} plan recommends")],
         _ => [],
     });
 

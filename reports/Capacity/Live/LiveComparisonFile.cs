@@ -2,6 +2,7 @@ using System.Text.Json;
 using System.Text.Json.Nodes;
 using Aurigraph.Measurement;
 using Aurigraph.Reports.Comparison;
+using Aurigraph.Units;
 
 namespace Aurigraph.Reports.Capacity.Live;
 
@@ -10,7 +11,7 @@ public static class LiveComparisonFile
 {
     private const string Summary = "summary.json";
     private const int CoresMost = 1_000_000;
-    private const string Remedy = "Give a result of `aurigraph-sim run FILE --live --compare`.";
+    private static readonly string Remedy = $"Give a result of `{ProgramName.Text} run FILE --live --compare`.";
 
     /// <summary>Reads the comparison of one result.</summary>
     /// <param name="path">The folder of a result, or its summary.json.</param>

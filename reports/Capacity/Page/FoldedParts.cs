@@ -1,6 +1,7 @@
 using Aurigraph.Reports.Capacity.Tables;
 using Aurigraph.Reports.Capacity.Wording;
 using Aurigraph.Reports.Model;
+using Aurigraph.Units;
 
 namespace Aurigraph.Reports.Capacity.Page;
 
@@ -58,7 +59,7 @@ internal static class FoldedParts
         foreach (string fallback in MethodNotes.Fallbacks(view))
             yield return Prose.Note(fallback);
         yield return Prose.Note("Costs that were measured on another machine are only roughly valid. To narrow the range, run "
-            + "aurigraph-sim calibrate on your own machine.");
+            + $"{ProgramName.Text} calibrate on your own machine.");
         yield return new Facts(TrustFacts.Of(view)) { Layout = FactLayout.Grid };
         if (view.Options.Live is { } live)
             yield return new Section(CapacityTables.Live(view, live)) { Css = "live" };

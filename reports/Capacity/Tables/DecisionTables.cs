@@ -48,7 +48,7 @@ internal static class DecisionTables
         {
             Note = (contrast.Changes.Any(c => c.Keys.Contains(Containers))
                     ? "A layout is given as containers × nodes in each, for validators / business nodes / slim nodes. " : "")
-                + $"For all differences, run: aurigraph-sim compare {contrast.Reference} {contrast.Scenario}",
+                + $"For all differences, run: {ProgramName.Text} compare {contrast.Reference} {contrast.Scenario}",
         };
     }
 

@@ -145,7 +145,7 @@ internal sealed class PlanArguments
         };
     }
 
-    private static string Line(IEnumerable<string> words) => string.Join(' ', words.Select(ReplayCommand.Word).Prepend("aurigraph-sim"));
+    private static string Line(IEnumerable<string> words) => string.Join(' ', words.Select(ReplayCommand.Word).Prepend(ProgramName.Text));
 
     private static string[] Listed(string[]? values) =>
         [.. (values ?? []).SelectMany(value => value.Split(',', StringSplitOptions.TrimEntries)).Distinct()];

@@ -94,9 +94,9 @@ internal static class InitCommand
             return ExitCode.Done;
         }
         string[] planning = draft.PlanOptions is not { } options ? []
-            : ["Find what it takes:", $"  aurigraph-sim plan {ReplayCommand.Word(path)} {options} --out designs"];
+            : ["Find what it takes:", $"  {ProgramName.Text} plan {ReplayCommand.Word(path)} {options} --out designs"];
         Terminal.Print([$"{path}: {Counted.Of(reading.Experiment.Deployment.Containers.Count, "container")}. Run it:",
-            $"  aurigraph-sim run {path}", .. planning, .. reading.Warnings.Select(w => $"  warning {w.Code}: {w.Text}")]);
+            $"  {ProgramName.Text} run {path}", .. planning, .. reading.Warnings.Select(w => $"  warning {w.Code}: {w.Text}")]);
         return ExitCode.Done;
     }
 }

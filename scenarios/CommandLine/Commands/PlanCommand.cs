@@ -9,6 +9,7 @@ using Aurigraph.Reports.Planning;
 using Aurigraph.Runs;
 using Aurigraph.Studies.Capacity;
 using Aurigraph.Studies.Planning;
+using Aurigraph.Units;
 
 namespace Aurigraph.CommandLine.Commands;
 
@@ -88,7 +89,7 @@ internal static class PlanCommand
         PlanObstacle? obstacle = answer.Order?.Obstacle ?? answer.First.Obstacle;
         string? next = (answer.Order, folder) switch
         {
-            ({ Qualifies: true } order, not null) => $"aurigraph-sim rollout {ReplayCommand.Word(folder.FileOf(order))}",
+            ({ Qualifies: true } order, not null) => $"{ProgramName.Text} rollout {ReplayCommand.Word(folder.FileOf(order))}",
             ({ Qualifies: true }, null) => $"{request.Command} --out designs",
             _ when obstacle?.Setting is { } setting => $"{request.Command} --set {ReplayCommand.Word(setting)}",
             _ when (obstacle?.Slower ?? answer.HighestOrder?.Target) is { } easier =>

@@ -61,7 +61,7 @@ internal sealed class RolloutSource
         ScenarioReading reading = ScenarioReader.Read(path);
         if (reading.IsValid)
             return new(path, reading, reading.Experiment);
-        remarks.Add($"Not read, because it is invalid: {path}. `aurigraph-sim validate` says why.");
+        remarks.Add($"Not read, because it is invalid: {path}. `{ProgramName.Text} validate` says why.");
         return null;
     }
 

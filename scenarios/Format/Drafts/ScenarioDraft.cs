@@ -71,9 +71,9 @@ public sealed record ScenarioDraft(string Name, IReadOnlyList<ContainerDraft> Co
         string file = CommentText.Of(path), warmup = $"{WarmupSeconds}s";
         StringBuilder text = new();
         text.Append(CultureInfo.InvariantCulture, $"""
-            # Run it:              aurigraph-sim run {file}
-            # Find its limit:      aurigraph-sim capacity {file}
-            # All keys:            aurigraph-sim schema
+            # Run it:              {ProgramName.Text} run {file}
+            # Find its limit:      {ProgramName.Text} capacity {file}
+            # All keys:            {ProgramName.Text} schema
 
             """);
         foreach (string remark in Remarks)
@@ -101,7 +101,7 @@ public sealed record ScenarioDraft(string Name, IReadOnlyList<ContainerDraft> Co
         foreach (string line in DeploymentKeys?.Split('\n', StringSplitOptions.RemoveEmptyEntries) ?? [])
             text.Append("  ").Append(line).Append('\n');
         if (Network is not null)
-            text.Append($"\nnetwork: {Network,-15} # `aurigraph-sim list` shows others, for example wan-3-regions\n");
+            text.Append($"\nnetwork: {Network,-15} # `{ProgramName.Text} list` shows others, for example wan-3-regions\n");
         text.Append(Settings.Length > 0 ? "\n" + Settings : "").Append(DeploymentKeys is null ? Storage() : "");
         if (Contract is not null)
             text.Append("\nnode: { applyParallelism: 8 }  # the most threads for contracts; a node uses no more than it has cores\n");
