@@ -17,15 +17,15 @@ namespace Aurigraph.CommandLine;
 /// <summary>The command <c>aurigraph-sim</c>. It only connects the libraries that do the work.</summary>
 public static class Program
 {
-    private const string Description = """
+    private static readonly string Description = $"""
         Predicts how an Aurigraph network performs on given hardware, before you buy it.
 
-        `aurigraph-sim list` shows the included scenarios.
+        `{ProgramName.Text} list` shows the included scenarios.
         Exit codes: 0 success and thresholds hold, 1 internal error, 2 wrong file or command line,
         3 a threshold or a check failed, 4 safety violation, 130 cancelled with partial results.
         """;
 
-    private const string HelpHint = "See `aurigraph-sim --help`, or `--help` after a command.";
+    private static readonly string HelpHint = $"See `{ProgramName.Text} --help`, or `--help` after a command.";
 
     /// <summary>Runs a command line.</summary>
     /// <returns>See <see cref="ExitCode"/>.</returns>

@@ -27,7 +27,8 @@ public static class MachineComparison
     {
         if (KernelNames.FirstOrDefault(k => !(reference.GetValueOrDefault(k) > 0)) is { } missing)
             throw new ArgumentException(
-                $"The table has no time for the kernel `{missing}`. Use a table made by `aurigraph-sim calibrate`.", nameof(reference));
+                $"The table has no time for the kernel `{missing}`. Use a table made by `{ProgramName.Text} calibrate`.",
+                nameof(reference));
         SortedDictionary<string, List<double>> times =
             KernelRound.Run(time, share => progress(new CalibrationProgress(share, "kernels")), cancellation);
         SortedDictionary<string, double> speeds = new(StringComparer.Ordinal);

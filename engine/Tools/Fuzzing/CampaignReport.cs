@@ -61,7 +61,7 @@ public static class CampaignReport
         string more = failure.Seeds.Count > SeedsShown ? ", ..." : "";
         List<Fact> facts = [new("seeds", string.Join(", ", failure.Seeds.Take(SeedsShown)) + more)];
         if (capsule is not null)
-            facts.AddRange([new("scenario", capsule), new("next", $"aurigraph-sim shrink {capsule}")]);
+            facts.AddRange([new("scenario", capsule), new("next", $"{ProgramName.Text} shrink {capsule}")]);
         return new Section(new Heading($"FAILURE     {failure.First.Finding!.Message}"), new Facts(facts) { NameWidth = NameWidth });
     }
 }

@@ -129,7 +129,7 @@ public sealed partial class ResultHistory : IDisposable
             return found;
         string near = NearestName.Hint(name, Guard(Tags).Select(t => t.Name));
         throw new HistoryException(
-            $"{_location} has no result `{name}`{(near.Length > 0 ? near : ".")} `aurigraph-sim history list` shows all results.");
+            $"{_location} has no result `{name}`{(near.Length > 0 ? near : ".")} `{ProgramName.Text} history list` shows all results.");
     }
 
     /// <summary>Returns summary.json or capacity.json of a result.</summary>

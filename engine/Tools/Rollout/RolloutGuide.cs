@@ -61,7 +61,7 @@ internal static class RolloutGuide
         docker compose up -d                     # all containers
         docker compose ps                        # healthy: all nodes of a container are ready
         curl {{Trust(experiment)}}{{Gateway(experiment)}}/q/health/ready
-        aurigraph-sim drive scenario.yaml --for 30s --target {{targets}}
+        {{ProgramName.Text}} drive scenario.yaml --for 30s --target {{targets}}
         docker compose stop validator-container-1   # stops a container; `start` brings it back
         docker compose down                      # keeps the data; -v deletes it
         ```
@@ -69,12 +69,12 @@ internal static class RolloutGuide
         | address on the host | what answers |
         | --- | --- |
         | {{Gateway(experiment)}} | business nodes over HTTP, by round robin |
-        | 127.0.0.1:{{GatewayPorts.Clients}} | the first admitting node, for `aurigraph-sim drive` with this one target |
+        | 127.0.0.1:{{GatewayPorts.Clients}} | the first admitting node, for `{{ProgramName.Text}} drive` with this one target |
         | http://127.0.0.1:{{GatewayPorts.Statistics}} | HAProxy statistics |
         | http://127.0.0.1:{{GatewayPorts.Prometheus}} | Prometheus |
         | http://127.0.0.1:{{GatewayPorts.Grafana}} | Grafana, read-only for everyone on this machine |
         | http://127.0.0.1:P | one node over HTTP; P is its `httpPort` in {{RolloutManifest.Path}} |
-        | 127.0.0.1:D | one admitting node for `aurigraph-sim drive`; D is its `driverPort` there |{{grpc}}
+        | 127.0.0.1:D | one admitting node for `{{ProgramName.Text}} drive`; D is its `driverPort` there |{{grpc}}
 
         All ports are published on loopback only.
 
@@ -166,7 +166,7 @@ internal static class RolloutGuide
                 .Append(QuotedText.Markdown(string.Join(", ", absent.Select(r => r.Name)))).Append(".\n");
         foreach (string warning in RolloutWarnings.Of(experiment))
             text.Append("- ").Append(QuotedText.Markdown(warning)).Append('\n');
-        text.Append("- The containers generate no load. `aurigraph-sim drive` sends it and measures finality by its own clock. ")
+        text.Append($"- The containers generate no load. `{ProgramName.Text} drive` sends it and measures finality by its own clock. ")
             .Append("The finality that nodes report (`aurigraph_finality_seconds`) is right only if they share the driver's clock, ")
             .Append("as on this machine.\n");
     }

@@ -23,7 +23,7 @@ public static class ReplayCommand
         string slowdown = factor is null ? "" : $" --slowdown {factor}";
         IReadOnlyList<string> others = factor is null ? overrides : [.. overrides.Where(o => FactorOf(o) is null)];
         string mode = string.Concat((live ?? []).Select(word => $" {Word(word)}"));
-        return $"aurigraph-sim run {Scenario(file, seed, others)}{mode}{slowdown}";
+        return $"{ProgramName.Text} run {Scenario(file, seed, others)}{mode}{slowdown}";
     }
 
     /// <summary>Describes the safety violations and how to reproduce them; empty if there are none.</summary>
@@ -41,7 +41,7 @@ public static class ReplayCommand
                 ? [$"{Counted.Of(more, "more violation")} followed."] : Array.Empty<string>(),
             live is null
                 ? $"Seed {result.Seed}; see what happened: " +
-                    $"aurigraph-sim replay {Scenario(scenario.File, result.Seed, scenario.Overrides)}"
+                    $"{ProgramName.Text} replay {Scenario(scenario.File, result.Seed, scenario.Overrides)}"
                 : $"Seed {result.Seed}; repeat the same load: {For(scenario.File, result.Seed, scenario.Overrides, live)}",
         ];
 

@@ -3,6 +3,7 @@ using System.CommandLine.Completions;
 using System.CommandLine.Parsing;
 using System.Globalization;
 using Aurigraph.Scenarios;
+using Aurigraph.Units;
 
 namespace Aurigraph.CommandLine.Arguments;
 
@@ -12,7 +13,7 @@ internal static class CommonArguments
     /// <summary>Argument for one scenario.</summary>
     public static Argument<string> File(string name = "FILE") => new(name)
     {
-        Description = "A scenario file, or the name of a catalog scenario (see `aurigraph-sim list`).",
+        Description = $"A scenario file, or the name of a catalog scenario (see `{ProgramName.Text} list`).",
         // Without it, the help would list all catalog names in its place.
         HelpName = name,
         Validators = { RefuseEmpty },
@@ -22,7 +23,7 @@ internal static class CommonArguments
     /// <summary>Argument for several scenarios.</summary>
     public static Argument<string[]> Files() => new("FILE")
     {
-        Description = "Scenario files, or names of catalog scenarios (see `aurigraph-sim list`).",
+        Description = $"Scenario files, or names of catalog scenarios (see `{ProgramName.Text} list`).",
         Arity = ArgumentArity.OneOrMore,
         // Without it, the help would list all catalog names in its place.
         HelpName = "FILE",

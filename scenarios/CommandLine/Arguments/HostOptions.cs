@@ -24,7 +24,7 @@ internal sealed class HostOptions
     /// <param name="live">The option that <c>--cluster</c> needs; null for none.</param>
     public HostOptions(Command command, string description, Option<bool>? live)
     {
-        _cluster = new Option<bool>("--cluster") { Description = $"{description}; see `aurigraph-sim worker --as-host`." };
+        _cluster = new Option<bool>("--cluster") { Description = $"{description}; see `{ProgramName.Text} worker --as-host`." };
         ArgumentReading.Declare(command, [_cluster, _listen, .. _member.All], reading =>
         {
             _member.Check(reading);

@@ -22,7 +22,7 @@ internal sealed class JobOptions
     };
 
     private readonly Option<bool> _cluster =
-        new("--cluster") { Description = "Runs the simulations on workers that join this process; see `aurigraph-sim worker`." };
+        new("--cluster") { Description = $"Runs the simulations on workers that join this process; see `{ProgramName.Text} worker`." };
 
     private readonly Option<string> _listen = new("--listen")
     {
@@ -36,7 +36,7 @@ internal sealed class JobOptions
         Slots(reading, _jobs);
         _member.Check(reading);
         if (reading.Flag(_cluster) && reading.Text(_jobs) is not null)
-            reading.Add(_jobs, "with --cluster, only workers simulate; give --jobs to `aurigraph-sim worker`");
+            reading.Add(_jobs, $"with --cluster, only workers simulate; give --jobs to `{ProgramName.Text} worker`");
         foreach (Option option in _member.All.Prepend(_listen).Where(o => !reading.Flag(_cluster) && reading.Text(o) is not null))
             reading.Add(option, "it applies only to a cluster; add --cluster, or remove it");
     });

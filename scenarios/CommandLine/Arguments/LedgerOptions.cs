@@ -1,5 +1,6 @@
 using System.CommandLine;
 using Aurigraph.Studies.Accuracy;
+using Aurigraph.Units;
 
 namespace Aurigraph.CommandLine.Arguments;
 
@@ -24,7 +25,8 @@ internal sealed class LedgerOptions
 
     private readonly Option<string> _costs = new("--costs")
     {
-        Description = "With --live: the cost table that `aurigraph-sim calibrate` wrote on this machine. Default: the reference table.",
+        Description =
+            $"With --live: the cost table that `{ProgramName.Text} calibrate` wrote on this machine. Default: the reference table.",
         HelpName = "FILE",
     };
 

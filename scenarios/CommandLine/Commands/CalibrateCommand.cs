@@ -64,7 +64,7 @@ internal static class CalibrateCommand
             if (parsed.GetValue(quick) && parsed.GetResult(folder) is not null)
                 parsed.AddError("--dir: --quick does not measure the disk; remove one of the two.");
             if (parsed.GetValue(hosts.Cluster) && parsed.GetResult(folder) is not null)
-                parsed.AddError("--dir: each host measures the disk of its own folder; give --dir to `aurigraph-sim worker`.");
+                parsed.AddError($"--dir: each host measures the disk of its own folder; give --dir to `{ProgramName.Text} worker`.");
             if (parsed.GetValue(application)
                 && (parsed.GetValue(quick) || parsed.GetValue(hosts.Cluster) || parsed.GetResult(folder) is not null))
                 parsed.AddError("--application: it measures nothing else; remove --quick, --cluster and --dir.");

@@ -109,7 +109,7 @@ internal static class DriveCommand
         catch (ConnectionException problem)
         {
             return Terminal.Refuse($"aurigraph-sim: --target: {problem.Message}. " +
-                "Start a node of this scenario there with `aurigraph-sim node`, or correct the address. " +
+                $"Start a node of this scenario there with `{ProgramName.Text} node`, or correct the address. " +
                 "The port for drivers is the second of the node's three.");
         }
         catch (Exception problem) when (problem is ReportFolderException or CertificateException or ClusterSecretException)

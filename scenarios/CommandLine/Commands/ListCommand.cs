@@ -56,7 +56,7 @@ internal static class ListCommand
         IReadOnlyList<CatalogScenario> scenarios = catalog.Scenarios();
         int names = scenarios.Select(s => s.Name.Length).DefaultIfEmpty(0).Max();
         string indent = new(' ', names + 4);
-        yield return "scenarios: aurigraph-sim run NAME";
+        yield return $"scenarios: {ProgramName.Text} run NAME";
         foreach (CatalogScenario scenario in scenarios)
         {
             IReadOnlyList<string> description = Paragraph.Wrap(scenario.Description, Math.Max(1, width - indent.Length));

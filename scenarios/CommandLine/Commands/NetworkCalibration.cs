@@ -10,6 +10,7 @@ using Aurigraph.Reports.Model;
 using Aurigraph.Reports.Output;
 using Aurigraph.Reports.Writers;
 using Aurigraph.Runs;
+using Aurigraph.Units;
 
 namespace Aurigraph.CommandLine.Commands;
 
@@ -94,7 +95,7 @@ internal static class NetworkCalibration
     private static string NextCommand(LearningRequest request, LoadedScenario scenario, CostTableTarget target)
     {
         string[] fullSpeed = scenario.Experiment.Live.Slowdown == 1 ? [] : ["live.slowdown=1"];
-        return "aurigraph-sim capacity "
+        return $"{ProgramName.Text} capacity "
             + ReplayCommand.Arguments(scenario.File, [.. request.Set, .. fullSpeed, $"costs={target.AsPart}"]);
     }
 }

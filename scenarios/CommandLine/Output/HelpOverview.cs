@@ -1,6 +1,7 @@
 using System.CommandLine;
 using Aurigraph.CommandLine.Commands;
 using Aurigraph.Reports.Text;
+using Aurigraph.Units;
 
 namespace Aurigraph.CommandLine.Output;
 
@@ -12,9 +13,9 @@ internal static class HelpOverview
 
     private static readonly string[] Examples =
     [
-        "Run a scenario:       aurigraph-sim run quickstart",
-        "Compare the options:  aurigraph-sim capacity baseline option-a option-b option-c",
-        "Plan an order:        aurigraph-sim plan quickstart --target 5K/s --machines aws",
+        $"Run a scenario:       {ProgramName.Text} run quickstart",
+        $"Compare the options:  {ProgramName.Text} capacity baseline option-a option-b option-c",
+        $"Plan an order:        {ProgramName.Text} plan quickstart --target 5K/s --machines aws",
     ];
 
     /// <summary>The lines, for a terminal of this many columns.</summary>
@@ -24,7 +25,7 @@ internal static class HelpOverview
         [
             .. Examples, "",
             .. root.Description!.Split('\n', StringSplitOptions.TrimEntries), "",
-            "Usage: aurigraph-sim COMMAND [options]. `--help` after a command lists its options.",
+            $"Usage: {ProgramName.Text} COMMAND [options]. `--help` after a command lists its options.",
             .. groups.SelectMany(g => Section(g.Title, g.Commands.SelectMany(Rows))),
             .. Section("Options", root.Options.SelectMany(o => Row(o.Name, o.Description!))),
         ];

@@ -9,7 +9,7 @@ namespace Aurigraph.Scenarios.Advice;
 /// <summary>Warns of cost tables that do not describe the node of this release.</summary>
 internal static class CostAdvice
 {
-    private const string Remedy = "Measure the machine again with `aurigraph-sim calibrate`.";
+    private static readonly string Remedy = $"Measure the machine again with `{ProgramName.Text} calibrate`.";
 
     /// <summary>The releases whose node does the same work for each transaction, batch and message. A release that changes that work must
     /// be alone in this list.</summary>
@@ -32,7 +32,7 @@ internal static class CostAdvice
         Clients(experiment, table, warnings);
         warnings.When(!experiment.Costs.Node.IsStated && (experiment.StartsCold || experiment.Workload.ClientHost is not null),
             "costs.without-node", $"`runtime.start` and `workload.client.host` have no effect with the cost table {name}. "
-            + (isOurs ? Remedy : "Remove them, or fit the table again with `aurigraph-sim calibrate --prometheus`."));
+            + (isOurs ? Remedy : $"Remove them, or fit the table again with `{ProgramName.Text} calibrate --prometheus`."));
     }
 
     /// <summary>A short calibration writes the costs that it did not measure with their source in the reference table.</summary>

@@ -50,17 +50,17 @@ public static class GoldenFile
             if (golden is { Schema: Golden.CurrentSchema } && IsWhole(golden))
                 return golden;
             throw new GoldenFileException($"{path} is not a golden file of schema {Golden.CurrentSchema}; " +
-                "record it again with `aurigraph-sim record`.");
+                $"record it again with `{ProgramName.Text} record`.");
         }
         catch (Exception problem) when (problem is FileNotFoundException or DirectoryNotFoundException)
         {
-            throw new GoldenFileException($"{path} does not exist; record it first with `aurigraph-sim record`.");
+            throw new GoldenFileException($"{path} does not exist; record it first with `{ProgramName.Text} record`.");
         }
         catch (Exception problem) when (problem is JsonException or IOException or UnauthorizedAccessException)
         {
             string cause = PrintableText.Short(problem.Message.TrimEnd('.'), 400);
             throw new GoldenFileException($"{path} cannot be read as a golden file ({cause}); " +
-                "record it again with `aurigraph-sim record`.");
+                $"record it again with `{ProgramName.Text} record`.");
         }
     }
 

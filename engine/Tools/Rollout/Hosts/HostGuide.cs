@@ -21,12 +21,13 @@ internal static class HostGuide
         | --- | --- | --- |
         {string.Join('\n', hosts.Select(host => $"| {host.Folder} | {host.Address} | {Runs(host)} |"))}
 
-        On each host, in any order, use either Compose with the image from above, or systemd 247 or later. The units need `aurigraph-sim`
-        in /usr/local/bin, and `prometheus` and `haproxy` on the hosts that run them. Grafana starts only with Compose.{Programs(hosts)}
+        On each host, in any order, use either Compose with the image from above, or systemd 247 or later. The units need
+        `{ProgramName.Text}` in /usr/local/bin, and `prometheus` and `haproxy` on the hosts that run them.
+        Grafana starts only with Compose.{Programs(hosts)}
 
         ```
         bash start.sh compose        # or: sudo bash start.sh systemd. Waits up to {HostScripts.WaitSeconds} s until the nodes are live
-        aurigraph-sim drive scenario.yaml --for 30s --target {targets}
+        {ProgramName.Text} drive scenario.yaml --for 30s --target {targets}
         bash stop.sh compose         # or: sudo bash stop.sh systemd. Keeps the data
         ```
 

@@ -41,7 +41,7 @@ internal static class SystemdUnits
     {
         IReadOnlyList<CredentialFile> credentials = host.Servers.CredentialsOf(placed.Container);
         string command = (host.IsNamed ? $"bash {host.InstalledFolder}/{HostScripts.ListenPath} " : "") +
-            $"aurigraph-sim node --config {host.InstalledFolder}/scenario.yaml --data {placed.DataFolder ?? "${STATE_DIRECTORY}"} " +
+            $"{ProgramName.Text} node --config {host.InstalledFolder}/scenario.yaml --data {placed.DataFolder ?? "${STATE_DIRECTORY}"} " +
             $"--set live.secret=${{CREDENTIALS_DIRECTORY}}/{SecretFiles.Path} " +
             string.Concat(credentials.Select(p => $"--set {p.Key}={p.InUnit} ")) +
             string.Join(' ', placed.Nodes.Select(n => $"--id {n.Node}"));

@@ -1,4 +1,5 @@
 using Aurigraph.Capacity.Search;
+using Aurigraph.Units;
 
 namespace Aurigraph.Studies.Capacity;
 
@@ -15,7 +16,7 @@ public sealed record StudyRequest(IReadOnlyList<string> Files, IReadOnlyList<str
     {
         get
         {
-            List<string> words = ["aurigraph-sim capacity", .. Files];
+            List<string> words = [$"{ProgramName.Text} capacity", .. Files];
             if (ServiceLevel is not null && ServiceLevel != DefaultServiceLevel.Standard.Text)
                 words.Add($"--slo \"{ServiceLevel}\"");
             words.AddRange(Overrides.Select(o => $"--set \"{o}\""));

@@ -1,5 +1,6 @@
 using System.Globalization;
 using Aurigraph.Experiment;
+using Aurigraph.Units;
 
 namespace Aurigraph.Studies.Capacity;
 
@@ -15,7 +16,7 @@ public sealed class UnsafeProbeException(ExperimentDefinition experiment, IReadO
             $"{(s.From == s.To ? "{rate" : "{rampTo")}: {s.To.PerSecond:0.####}/s, " +
             $"{(s.From == s.To ? "for" : "over")}: {s.End - s.Start}}}")));
         yield return string.Create(CultureInfo.InvariantCulture,
-            $"replay: aurigraph-sim run {file} --seed {experiment.Seed} --set warmup={experiment.Warmup} " +
+            $"replay: {ProgramName.Text} run {file} --seed {experiment.Seed} --set warmup={experiment.Warmup} " +
             $"--set duration={experiment.Duration} --set drain={experiment.Drain} --set faults=[] " +
             $"--set \"workload.stages=[{stages}]\" (with the stated costs; the probe may have drawn others)");
     }

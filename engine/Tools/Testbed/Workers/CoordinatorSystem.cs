@@ -1,5 +1,6 @@
 using System.Net;
 using Akka.Actor;
+using Aurigraph.Units;
 
 namespace Aurigraph.Testbed.Workers;
 
@@ -37,8 +38,8 @@ internal sealed class CoordinatorSystem : IAsyncDisposable
     public string Invitation(string host = "ID")
     {
         string command = _roster.Role == MemberRole.Host
-            ? $"On each host, start `aurigraph-sim worker --join {_listen} --as-host {host}`"
-            : $"On each machine, start `aurigraph-sim worker --join {_listen}`";
+            ? $"On each host, start `{ProgramName.Text} worker --join {_listen} --as-host {host}`"
+            : $"On each machine, start `{ProgramName.Text} worker --join {_listen}`";
         if (_settings.Certificates is not null)
             return $"{command} with its certificates.";
         return _systems.IsSecure ? $"{command} with the same --secret." : $"{command}.";

@@ -89,7 +89,8 @@ public sealed class Worker(IPEndPoint coordinator, IJobRunner runner, ClusterSet
         catch (Exception failure) when (failure is SocketException or TimeoutException)
         {
             return (SessionEnd.Unanswered, $"No coordinator answers at {coordinator}: {failure.Message.TrimEnd('.')}. "
-                + $"Start one with `aurigraph-sim {(Host is null ? "sweep FILE" : "run FILE --live")} --cluster --listen {coordinator}`"
+                + $"Start one with `{ProgramName.Text} {(Host is null ? "sweep FILE" : "run FILE --live")} "
+                + $"--cluster --listen {coordinator}`"
                 + (systems.IsSecure ? " and the same secret or authority." : "."));
         }
         // A host learns only from the answer whether the coordinator has jobs instead, and those need another actor system.

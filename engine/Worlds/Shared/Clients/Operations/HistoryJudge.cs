@@ -62,7 +62,7 @@ public static class HistoryJudge
         if (operations is { LimitOption: { } option })
             yield return new Warning("operations.undecided",
                 $"The history of {Counted.Of(operations.Invoked, "operation")} was too complex to check. Use fewer clients or a shorter " +
-                $"run, or check history.txt with `aurigraph-sim linearizability` and a higher {option}.");
+                $"run, or check history.txt with `{ProgramName.Text} linearizability` and a higher {option}.");
     }
 
     /// <summary>Checks a recorded history.</summary>
