@@ -11,6 +11,7 @@ public sealed partial class DrawnKeysTests
         ("It describes or judges a run, and no node sees it.",
             ["schema", "description", "warmup", "thresholds", "safety", "capsule", "deployment.name", "machine.uncertainty"]),
         ("It has only one value in this version.", ["consensus.groups"]),
+        ("Only a program with an application of its own has a choice, and all its seeds select that one.", ["application"]),
         ("It is replaced by the faults that it draws.", ["chaos"]),
         ("It only takes cores or memory from a host, as drawn `slow` and `memory` faults do.",
             ["deployment.infrastructure", "workload.client.host"]),

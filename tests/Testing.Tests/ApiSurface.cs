@@ -1,5 +1,6 @@
 using System.Reflection;
 using System.Runtime.CompilerServices;
+using Aurigraph.Applications;
 
 namespace Aurigraph.Sim.Testing.Tests;
 
@@ -22,8 +23,8 @@ internal sealed class ApiSurface
         while (surface._waiting.TryDequeue(out Type? type))
         {
             entries.AddRange(surface.Entries(type).Select(entry => $"{type.FullName}: {entry}"));
-            // Users match on the subclasses of what they are given.
-            foreach (Type kind in shipped.Where(type.IsAssignableFrom).Concat(type.GetNestedTypes()))
+            // Users match on the subclasses of what they are given. They are never given an application: they bring their own.
+            foreach (Type kind in shipped.Where(t => type != typeof(IApplication) && type.IsAssignableFrom(t)).Concat(type.GetNestedTypes()))
                 surface.Reach(kind);
         }
         return entries;

@@ -59,6 +59,7 @@ public sealed class ThirdPartyNoticesTests
 
     [Theory]
     [InlineData("scenarios/CommandLine/aurigraph-sim.csproj")]
+    [InlineData("scenarios/Library/Aurigraph.Sim.csproj")]
     [InlineData("engine/Testing/Aurigraph.Sim.Testing.csproj")]
     public void A_package_carries_the_notices(string project) => Assert.Contains(
         XDocument.Load(RepositoryFolder.PathOf(project)).Descendants("None"),

@@ -5,6 +5,7 @@ using Aurigraph.Measurement;
 using Aurigraph.Reports.Summary;
 using Aurigraph.Runs.Jobs;
 using Aurigraph.Scenarios;
+using Aurigraph.Scenarios.Hosting;
 
 namespace Aurigraph.Runs.Tests.Jobs;
 
@@ -17,7 +18,14 @@ public sealed class JobJsonTests
 
     [Theory]
     [MemberData(nameof(Scenarios))]
-    public void An_experiment_reaches_a_worker_unchanged_as_JSON_and_as_a_resolved_scenario(string name)
+    public void An_experiment_reaches_a_worker_unchanged_as_JSON_and_as_a_resolved_scenario(string name) =>
+        HostedApplication.Of(new Bank.SmallBank()).During(() =>
+        {
+            ReachesAWorker(name);
+            return true;
+        });
+
+    private static void ReachesAWorker(string name)
     {
         LoadedScenario scenario = RepositoryScenario.Load(name);
         string json = JobJson.Write(scenario.Experiment);

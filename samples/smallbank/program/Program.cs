@@ -1,0 +1,4 @@
+using Aurigraph.Sim;
+using Bank;
+
+return await AurigraphSim.RunAsync(args, new SmallBank());

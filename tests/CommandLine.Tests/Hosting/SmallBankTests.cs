@@ -1,0 +1,133 @@
+using System.Security.Cryptography;
+using Aurigraph.Applications;
+using Aurigraph.CommandLine.Tests.Running;
+using Aurigraph.Runs.Tests;
+using Aurigraph.Scenarios.Costs;
+using Aurigraph.Scenarios.Hosting;
+using Bank;
+
+namespace Aurigraph.CommandLine.Tests.Hosting;
+
+/// <summary>The commands with the sample application, and with faults planted in it.</summary>
+public sealed class SmallBankTests : IDisposable
+{
+    private const string Guess = "The CPU time of smallbank version 1 is a guess";
+
+    private readonly ScenarioFolder _folder =
+        ScenarioFolder.With("bank.yaml", File.ReadAllText(RepositoryFolder.PathOf("samples/smallbank/smallbank.yaml")));
+
+    public void Dispose() => _folder.Dispose();
+
+    [Fact]
+    public async Task The_sample_survives_fuzzing() =>
+        Assert.DoesNotContain("skipped", (await RunAsync(new SmallBank(), "fuzz --seeds 1..5")).Exits(0).Output, StringComparison.Ordinal);
+
+    [Fact]
+    public async Task A_loss_of_money_in_Amalgamate_is_found_and_shrunk()
+    {
+        var bank = new LosingBank();
+
+        (await RunAsync(bank, "fuzz --seeds 1..1 --out .")).Exits(4);
+        (await RunAsync(bank, "shrink seed-1.yaml")).Exits(4);
+
+        CommandOutcome small = (await RunAsync(bank, "run seed-1.small.yaml")).Exits(4);
+        Assert.Matches("VIOLATION: application: .*amalgamate", small.Error);
+        Assert.True(new FileInfo(_folder["seed-1.small.yaml"]).Length < new FileInfo(_folder["seed-1.yaml"]).Length);
+        Assert.DoesNotContain("faults", await File.ReadAllTextAsync(_folder["seed-1.small.yaml"]), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task Fuzzing_a_file_executes_the_application() => Assert.Contains(
+        "amalgamate", (await RunAsync(new LosingBank(), "fuzz bank.yaml --seeds 1..1")).Exits(4).Output, StringComparison.Ordinal);
+
+    [Theory]
+    [InlineData("fuzz --seeds 1..1")]
+    [InlineData("run bank.yaml")]
+    [InlineData("calibrate --application --out costs.yaml")]
+    public async Task A_use_of_the_clock_is_named_and_nothing_is_written(string command)
+    {
+        CommandOutcome outcome = (await RunAsync(new ClosingBank(), command)).Exits(2);
+
+        Assert.Contains("ClosingBank.IsOpen, which ClosingBank.Execute reaches, uses DateTime.UtcNow", outcome.Error, StringComparison.Ordinal);
+        Assert.Equal(["bank.yaml"], _folder.Entries);
+    }
+
+    [Fact]
+    public async Task Calibrating_replaces_the_guess_and_keeps_the_rest_of_the_table()
+    {
+        const string Before = "# Mine.\nbase: free\n", After = "hashConstant: 1us # Also mine.\n";
+        await File.WriteAllTextAsync(_folder["costs.yaml"], $"{Before}application:\n  name: older\n{After}");
+        var bank = new HashingBank();
+        Assert.Contains(Guess, (await RunAsync(bank, "run bank.yaml --set costs=costs.yaml")).Exits(0).Output, StringComparison.Ordinal);
+
+        (await RunAsync(bank, "calibrate --application --out costs.yaml")).Exits(0);
+
+        Assert.Matches($"^{Before}application:\n(  .*\n)+{After}$", await File.ReadAllTextAsync(_folder["costs.yaml"]));
+        Assert.True(CostTableFile.TryRead(_folder["costs.yaml"], out CostTableContent? table, out _));
+        Assert.Equal(bank.Kinds, table.Application!.Kinds.Select(kind => kind.Name));
+        Assert.Equal("amalgamate", table.Application.Kinds.MaxBy(kind => kind.CpuNs)!.Name);
+        Assert.DoesNotContain(Guess, (await RunAsync(bank, "run bank.yaml --set costs=costs.yaml")).Exits(0).Output, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task The_tool_itself_has_no_application_to_time() => Assert.Contains(
+        "only the built-in application", (await _folder.RunAsync("calibrate", "--application")).Exits(2).Error, StringComparison.Ordinal);
+
+    [Fact]
+    public async Task A_golden_file_notices_another_version()
+    {
+        (await RunAsync(new SmallBank(), "record bank.yaml")).Exits(0);
+        (await RunAsync(new SmallBank(), "check bank.yaml")).Exits(0);
+
+        CommandOutcome outcome = (await RunAsync(new ChangedBank { Version = 2 }, "check bank.yaml")).Exits(3);
+
+        Assert.Contains("application: was smallbank version 1, is smallbank version 2", outcome.Output, StringComparison.Ordinal);
+    }
+
+    private Task<CommandOutcome> RunAsync(IApplication application, string command) =>
+        HostedApplication.Of(application).During(() => _folder.RunAsync(command.Split(' ')));
+
+    private class ChangedBank : IApplication
+    {
+        private readonly SmallBank _bank = new();
+
+        public string Name => _bank.Name;
+
+        public int Version { get; init; } = 1;
+
+        public IReadOnlyList<string> Kinds => _bank.Kinds;
+
+        public void Generate(TransactionDraft draft) => _bank.Generate(draft);
+
+        public virtual bool Execute(Transaction transaction, AccountValues values) => _bank.Execute(transaction, values);
+
+        public bool InvariantHolds(Transaction transaction, AccountValues before, AccountValues after) =>
+            _bank.InvariantHolds(transaction, before, after);
+    }
+
+    /// <summary>Amalgamate overwrites the target's balance instead of adding to it.</summary>
+    private sealed class LosingBank : ChangedBank
+    {
+        public override bool Execute(Transaction transaction, AccountValues values)
+        {
+            if (Kinds[transaction.Kind] == "amalgamate")
+                values[transaction.Writes[2]] = 0;
+            return base.Execute(transaction, values);
+        }
+    }
+
+    private sealed class ClosingBank : ChangedBank
+    {
+        private static bool IsOpen => DateTime.UtcNow.DayOfWeek != DayOfWeek.Sunday;
+
+        public override bool Execute(Transaction transaction, AccountValues values) => IsOpen && base.Execute(transaction, values);
+    }
+
+    private sealed class HashingBank : ChangedBank
+    {
+        private readonly byte[] _document = new byte[20_000];
+
+        public override bool Execute(Transaction transaction, AccountValues values) =>
+            (Kinds[transaction.Kind] != "amalgamate" || SHA256.HashData(_document).Length > 0) && base.Execute(transaction, values);
+    }
+}
