@@ -1,7 +1,6 @@
 using Aurigraph.Applications;
 using Aurigraph.Applications.Mixes;
 using Aurigraph.Experiment;
-using Aurigraph.Experiment.Settings;
 using Aurigraph.Units;
 
 namespace Aurigraph.Scenarios.Hosting;

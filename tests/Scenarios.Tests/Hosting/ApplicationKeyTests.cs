@@ -124,7 +124,7 @@ public sealed class ApplicationKeyTests
 
     [Fact]
     public void A_transaction_larger_than_a_batch_is_refused() => Refuses(
-        Read(new Counters { Generator = draft => draft.Add(new byte[2_000]) }, "batching.maxBytes=1KB"), "`batching.maxBytes` is 1000 bytes");
+        Read(new Counters { Generator = draft => draft.Add(new byte[2_000]) }, "batching.maxBytes=1KB"), "`batching.maxBytes` is 1KB; raise");
 
     [Fact]
     public void A_mix_beside_an_application_is_refused() => Assert.Contains(

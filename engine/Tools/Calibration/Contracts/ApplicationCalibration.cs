@@ -33,14 +33,15 @@ public static class ApplicationCalibration
         return costs;
     }
 
-    /// <summary>All times of a table must be those of one machine, because <c>machine.coreSpeed</c> divides them all.</summary>
+    /// <summary>All times of a table must be those of one machine, because <c>machine.coreSpeed</c> divides them all. But the kernels say
+    /// little about the user's code, so the conversion never shortens a measured time.</summary>
     private static ApplicationCosts ForMachineOf(CostTableContent table, ApplicationCosts costs, CancellationToken cancellation)
     {
         bool isComparable = CostTableFile.Reference.Kernel.Keys.All(table.Kernel.ContainsKey);
         if (!isComparable || table.Machine == CalibratedTable.MachineText(ThisMachine.Environment))
             return costs;
         MeasuredMachine here = MachineComparison.Run(table.Kernel, ComparisonTime, _ => { }, cancellation);
-        return costs with
+        return here.CoreSpeed <= 1 ? costs : costs with
         {
             Factor = CalibratedTable.Rounded(here.CoreSpeed),
             Uncertainty = Math.Round(Math.Min((costs.Uncertainty ?? 0) + here.Uncertainty, CostTable.UncertaintyMax), 2),
