@@ -64,7 +64,8 @@ public sealed class Caveats
     {
         string? software = ResultFile.Text((document[SoftwareField] as JsonObject)?["software"]);
         bool isLive = ResultFile.Text(document["mode"]) == "live";
-        return new Caveats(StandIn.Of(software, ResultFile.Text(document[CheckField]), isLive), Guess(ResultFile.Text(document[GuessField])));
+        return new Caveats(StandIn.Of(software, ResultFile.Text(document[CheckField]), isLive),
+            Guess(ResultFile.Text(document[GuessField])));
     }
 
     /// <summary>For a report on several results. Nothing is said twice.</summary>

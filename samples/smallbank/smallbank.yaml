@@ -10,7 +10,7 @@ deployment:
     - { role: business, cores: 2, memory: 2GB }
 consensus: { electionTimeout: 1s, heartbeat: 100ms }
 batching: { maxDelay: 50ms }
-storage: { engine: memory }
+storage: { state: memory }
 workload:
   accounts: { count: 20K, skew: { zipf: 0.8 } }
   stages: [ { rate: 500/s, for: rest } ]

@@ -63,13 +63,13 @@ public sealed class ApplicationKeyTests
         using var folder = ScenarioFolder.With("costs.yaml", $"application: {Times}");
         var hosted = HostedApplication.Of(new Counters());
 
-        ScenarioReading reading = Read(hosted.Code, $"costs={{ base: '{folder["costs.yaml"]}' }}", "machine.coreSpeed=2");
+        ScenarioReading reading = Read(hosted.Code, $"costs={{ base: '{folder["costs.yaml"]}' }}", "machine={ coreSpeed: 2, uncertainty: 10% }");
 
         Assert.Equal(4_000, MixOf(reading).Kinds[0].CpuNs);
         Assert.DoesNotContain(reading.Warnings, w => w.Code == Guessed);
         Assert.Equal(MixOf(reading).Kinds, MixOf(hosted.During(() => ScenarioReader.ReadText(reading.ResolvedYaml, "again.yaml"))).Kinds);
         double?[] slowest = [.. reading.Draws!.Inputs.Select(input => input.Path == "costs.application.factor" ? 0.999 : (double?)null)];
-        Assert.InRange(hosted.During(() => reading.Draws.At(slowest)).Experiment!.Workload.Mix!.Kinds[0].CpuNs, 5_900, 6_000);
+        Assert.InRange(hosted.During(() => reading.Draws.At(slowest)).Experiment!.Workload.Mix!.Kinds[0].CpuNs, 6_300, 6_400);
     }
 
     [Theory]
