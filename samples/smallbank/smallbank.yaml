@@ -2,7 +2,7 @@ schema: aurigraph.sim/1
 name: smallbank
 description: SmallBank with 10,000 customers on four nodes, which also fit on one small machine.
 application: smallbank
-warmup: 2s
+warmup: 6s # Live nodes compile their code first.
 duration: 4s
 deployment:
   containers:
