@@ -4,6 +4,7 @@ using Aurigraph.Measurement;
 using Aurigraph.Reports.Causes;
 using Aurigraph.Reports.Judgement;
 using Aurigraph.Reports.Thresholds;
+using Aurigraph.Reports.Workloads;
 
 namespace Aurigraph.Reports;
 
@@ -60,7 +61,7 @@ public static class ResultCompletion
             : result.Warnings.FirstOrDefault(w => w.Code == Warning.NotCaughtUp);
         Warning? behind = NodesBehind.Of(result) is { } lag ? lag.Warning(RunDiagnosis.OfLag(result, experiment, lag.Nodes[0].Id)) : null;
         Warning? early = ShortWarmup.Of(result, experiment)?.Warning ?? ColdStart.Of(result, experiment);
-        Warning[] found = [.. new[] { stranded, early, behind }.OfType<Warning>()];
+        Warning[] found = [.. new[] { stranded, early, behind, QueryWords.Warning(result.Queries) }.OfType<Warning>()];
         return [.. found, .. result.Warnings.Where(w => found.All(f => f.Code != w.Code) && !disproved.Contains((w.Code, w.Text)))];
     }
 }

@@ -23,7 +23,10 @@ internal sealed class Evidence(RunResult result, ExperimentDefinition experiment
 
     /// <summary>By how much a saturated resource must grow for the offered load, from 2 to 32.</summary>
     public int Factor => (int)Math.Clamp(
-        Math.Ceiling(Headroom * result.Throughput.OfferedTps / Math.Max(1, result.Throughput.CommittedTps)), FactorMin, FactorMax);
+        Math.Ceiling(Math.Max(
+            Headroom * result.Throughput.OfferedTps / Math.Max(1, result.Throughput.CommittedTps),
+            result.Queries is { } queries ? Headroom * queries.OfferedPerSecond / Math.Max(1, queries.AnsweredPerSecond) : 0)),
+        FactorMin, FactorMax);
 
     /// <summary>The size of a transaction with its signature, bytes.</summary>
     public long TransactionBytes => experiment.TransactionBytes;

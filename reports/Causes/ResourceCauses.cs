@@ -41,6 +41,12 @@ internal sealed class ResourceCauses(Evidence run)
         };
     }
 
+    /// <summary>The diagnosis for a busy resource that keeps queries from being answered. More threads that apply would not help: the
+    /// event loop reads the balances that are in memory.</summary>
+    public Diagnosis? OfQueries(Bottleneck busy) =>
+        busy.Resource == "apply" && !Scenario.Storage.IsOnDisk && run.At(busy.Where) is [var container, ..]
+            ? Thread($"The ledger of {busy.Where} answers queries between its batches, and has no time left.", container) : Of(busy);
+
     /// <summary>The busiest of the cores, the NIC and the disk of a container.</summary>
     public Bottleneck Busiest(string containerId)
     {

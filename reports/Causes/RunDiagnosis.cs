@@ -32,6 +32,7 @@ public static class RunDiagnosis
             RunFinding.NoLoad => null,
             _ when RunJudgement.WaitedForLeader(result, experiment) => Warmup(run),
             RunFinding.NodesBehind => OfLag(run, NodesBehind.Of(result)!.Nodes[0].Id),
+            RunFinding.QueriesUnanswered => Queries(run),
             _ when !RunJudgement.IsCarried(result) => Overload(run),
             _ when result.Stranded is { } stranded => OfLag(run, stranded.Nodes[0]),
             _ => Standstill(run) ?? SlowFinality(run),
@@ -71,6 +72,14 @@ public static class RunDiagnosis
             _ => resources.SerialSection(),
         };
         return found ?? (busiest.Utilisation >= Queueing || busiest.Resource == "memory" ? resources.Of(busiest) : SlowFinality(run));
+    }
+
+    private static Diagnosis? Queries(Evidence run)
+    {
+        RunResult result = run.Result;
+        if (result.Bottleneck.Utilisation < Queueing)
+            return result.Faults.MaxBy(f => f.EndMs - f.StartMs) is { } fault ? new FaultCauses(run).Of(fault) : null;
+        return new ResourceCauses(run).OfQueries(result.Bottleneck);
     }
 
     private static Diagnosis? Standstill(Evidence run)

@@ -25,6 +25,7 @@ internal static class RunJudgement
         _ when Saturated(result) => RunFinding.Saturated,
         { Finality.Count: 0 } => RunFinding.NothingFinal,
         _ when NodesBehind.Of(result) is not null => RunFinding.NodesBehind,
+        _ when !AnswersQueries(result) => RunFinding.QueriesUnanswered,
         _ => RunFinding.Committed,
     };
 
@@ -59,7 +60,11 @@ internal static class RunJudgement
 
     /// <summary>Whether the load was carried, regardless of thresholds: committed as fast as offered, and final in the end.</summary>
     public static bool IsCarried(RunResult result) => !Saturated(result) && result.MemoryShortages.Count == 0 && Kills(result) == 0
-        && result.Finality.Unfinished <= (1 - Findings.CarriedShare) * (result.Finality.Count + result.Finality.Unfinished);
+        && result.Finality.Unfinished <= (1 - Findings.CarriedShare) * (result.Finality.Count + result.Finality.Unfinished)
+        && AnswersQueries(result);
+
+    /// <summary>Whether the nodes kept up with the queries, if there are any.</summary>
+    public static bool AnswersQueries(RunResult result) => result.Queries?.Reaches(LoadShares.Carried) ?? true;
 
     /// <summary>Whether the verdict is that the load was not carried. A scale model does not judge the plan.</summary>
     public static bool FailsPlan(RunResult result) =>
@@ -105,6 +110,9 @@ internal enum RunFinding
 
     /// <summary>The validators committed the load, but business or slim nodes do not keep up with them.</summary>
     NodesBehind,
+
+    /// <summary>The transactions were committed, but too few of the queries were answered.</summary>
+    QueriesUnanswered,
 
     /// <summary>Transactions were committed as fast as they were offered.</summary>
     Committed,

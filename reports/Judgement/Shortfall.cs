@@ -4,6 +4,7 @@ using System.Text.Json.Nodes;
 using Aurigraph.Measurement;
 using Aurigraph.Reports.Summary;
 using Aurigraph.Reports.Text;
+using Aurigraph.Reports.Workloads;
 using Aurigraph.Units;
 
 namespace Aurigraph.Reports.Judgement;
@@ -42,7 +43,8 @@ public sealed record Shortfall(string Word, string Cause)
             Items(summary["warnings"]).FirstOrDefault(w => (string?)w["code"] == code) is { } found
                 ? new(word, FirstClause((string?)found["text"] ?? "")) : null;
         Shortfall? early = Warned(ShortWarmup.WarningCode, WarmupTooShort);
-        return Uncarried(summary, early) ?? Warned(NodesBehind.WarningCode, NodesLag) ?? early;
+        return Uncarried(summary, early) ?? Warned(NodesBehind.WarningCode, NodesLag) ?? early
+            ?? Warned(QueryWords.WarningCode, "queries unanswered");
     }
 
     private static Shortfall? Uncarried(JsonObject summary, Shortfall? early)

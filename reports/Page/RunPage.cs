@@ -4,6 +4,7 @@ using Aurigraph.Reports.Accuracy;
 using Aurigraph.Reports.Model;
 using Aurigraph.Reports.Text;
 using Aurigraph.Reports.TimeCharts;
+using Aurigraph.Reports.Workloads;
 
 namespace Aurigraph.Reports.Page;
 
@@ -55,6 +56,8 @@ internal sealed class RunPage(RunResult result, ExperimentDefinition experiment,
             yield return Prose.Beneath($"This design is {LedgerWords.Outside(outside)}.");
         yield return KeyFigures.Others(result, experiment);
         yield return Prose.Beneath(verdict.Beneath);
+        if (result.Queries is { } queries)
+            yield return new Section(QueryWords.Table(queries));
         if (ChartsOverTime[Resources].Panels.Count > 0)
             yield return ResourcesOverTime();
         var phases = Figure.Of(new Heading(Findings.Phases(result), "Mean time of a transaction by phase, ms"),

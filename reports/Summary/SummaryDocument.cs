@@ -1,6 +1,7 @@
 using System.Text.Json.Nodes;
 using Aurigraph.Measurement;
 using Aurigraph.Reports.Model;
+using Aurigraph.Reports.Workloads;
 using Aurigraph.Units;
 
 namespace Aurigraph.Reports.Summary;
@@ -126,7 +127,14 @@ public static class SummaryDocument
             document.Insert(document.IndexOf("storage"), "traffic",
                 new JsonObject { ["betweenZones"] = Number(sent.BetweenZones), ["betweenRegions"] = Number(sent.BetweenRegions) });
         }
-        return WithModelError(document, result);
+        return WithModelError(WithWorkload(document, result), result);
+    }
+
+    private static JsonObject WithWorkload(JsonObject document, RunResult result)
+    {
+        if (result.Queries is { } queries)
+            document.Insert(document.IndexOf("thresholds"), "queries", QueryDocument.Of(queries));
+        return document;
     }
 
     private static JsonObject WithModelError(JsonObject document, RunResult result)

@@ -17,6 +17,10 @@ internal static class Bound
     public static string Of(Distribution distribution, string name) =>
         Milliseconds(distribution.Of(name), distribution.IsAtLeast(Distribution.PercentileOf(name)!.Value));
 
+    /// <summary>The same in the short form for tables.</summary>
+    public static string Cell(Distribution distribution, string name) =>
+        Marked(NumberFormat.Milliseconds(distribution.Of(name)), distribution.AtLeast.Contains(name));
+
     /// <summary>"2,441 of 2,871 were not final when the run ended"; empty when all were final.</summary>
     public static string NotFinal(Distribution finality) => finality.Unfinished == 0 ? ""
         : $"{NumberFormat.Count(finality.Unfinished)} of {NumberFormat.Count(finality.Count + finality.Unfinished)} "

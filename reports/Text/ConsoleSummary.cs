@@ -7,6 +7,7 @@ using Aurigraph.Reports.Model;
 using Aurigraph.Reports.Page;
 using Aurigraph.Reports.Planning;
 using Aurigraph.Reports.Thresholds;
+using Aurigraph.Reports.Workloads;
 using Aurigraph.Units;
 
 namespace Aurigraph.Reports.Text;
@@ -28,6 +29,7 @@ internal static class ConsoleSummary
         NodesBehind.WarningCode, ShortWarmup.WarningCode, QuorumWipe.WarningCode, Warning.NotCaughtUp, "run.not-drained", "disk.full",
         "consensus.no-leader", "faults.no-quorum", "memory.killed", "memory.does-not-fit", "storage.stalled", "storage.disk-below-load",
         "node.apply-below-load", "crypto.more-than-cores", "crypto.more-than-validator-cores", "faults.gateway-lost",
+        QueryWords.WarningCode,
     ];
 
     /// <summary>The summary. On the first screen, thresholds and warnings share the lines that the other facts leave. The first failed
@@ -53,6 +55,8 @@ internal static class ConsoleSummary
     {
         yield return new Fact("throughput", Committed(result.Throughput));
         yield return new Fact("finality", Finality(result));
+        if (result.Queries is { } queries)
+            yield return new Fact("queries", QueryWords.Line(queries));
         if (Findings.Worst(result) is { } fullest)
         {
             yield return new Fact("memory", $"the fullest container, {fullest.Id}, used "

@@ -30,6 +30,8 @@ internal static class PlannedLoad
         _ when RunJudgement.IsCarried(result) => null,
         _ when RunJudgement.CommittedLess(result.Throughput) =>
             $"committedTps >= {Rate(RoundedDown(LoadShares.Carried * result.Throughput.OfferedTps, 3))}",
+        RunFinding.QueriesUnanswered =>
+            $"answeredPerSecond >= {Rate(RoundedDown(LoadShares.Carried * result.Queries!.OfferedPerSecond, 3))}",
         _ => result.Throughput.InFlight > 0 ? "throughput.inFlight == 0" : null,
     };
 

@@ -3,6 +3,7 @@ using Aurigraph.Experiment.Faults;
 using Aurigraph.Measurement;
 using Aurigraph.Reports.Judgement;
 using Aurigraph.Reports.Thresholds;
+using Aurigraph.Reports.Workloads;
 using Aurigraph.Units;
 
 namespace Aurigraph.Reports.Text;
@@ -57,6 +58,8 @@ public sealed record Verdict(string Sentence, string Beneath, bool Holds)
                 + "No later transaction became final.",
             RunFinding.NodesBehind =>
                 $"{subject} committed {committed} TPS, but {NodesBehind.Of(result)!.Clause}.{NotFinal(result)}{FullDisks(result)}",
+            RunFinding.QueriesUnanswered => $"{subject} committed {committed} TPS, but answered only {QueryWords.Rates(result.Queries!)}."
+                + NotFinal(result) + FullDisks(result),
             _ when fails => $"{subject} committed {committed} {ofOffered}.{NotFinal(result)}{FullDisks(result)}",
             _ => Sustained(result, experiment, system) + FullDisks(result)
                 + (result.Stranded is { } stranded && result.FullDisks.Count == 0 ? $" But {stranded.Finding}" : ""),

@@ -52,6 +52,7 @@ public static class ThresholdEvaluator
         bool undecided = !holds && (threshold.Comparison is ">" or ">=" || (threshold.Comparison == "==" && bound <= threshold.Limit));
         double waiting = MetricLookup.Number(summary["finality"]?["notFinal"]) ?? 0;
         string why = threshold.Metric.Contains("lagMs", StringComparison.Ordinal) ? "entries were not applied when the run ended"
+            : threshold.Metric.Contains("latency.", StringComparison.Ordinal) ? "some queries were never answered"
             : $"{Counted.With((long)waiting, "transaction", "was", "were")} not final when the run ended";
         return new ThresholdOutcome(threshold.Expression, bound, holds, undecided) { IsAtLeast = true, Remark = $"A lower bound: {why}." };
     }

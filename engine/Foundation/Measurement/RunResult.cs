@@ -100,6 +100,9 @@ public sealed record RunResult
     /// <summary>What clients of the key-value store did; null if the scenario has none.</summary>
     public OperationFigures? Operations { get; init; }
 
+    /// <summary>What became of the queries of balances; null if the load has none.</summary>
+    public QueryFigures? Queries { get; init; }
+
     /// <summary>What a simulation projected for a live run; empty without a projection.</summary>
     public IReadOnlyList<ProjectedFigure> Projection { get; init; } = [];
 

@@ -95,7 +95,7 @@ public sealed class ClientTraffic
         Workload workload = _experiment.Workload;
         int nodes = workload.ToLeader ? 1 : _experiment.Deployment.Nodes(workload.SubmitTo).Count();
         double size = Math.Max(1, tps / Math.Max(1, nodes) * Granularity.SubmissionPause.Seconds);
-        return tps / size * GatewayNs(size) / 1e9;
+        return (tps / size * GatewayNs(size) / 1e9) + (nodes * (QueryTraffic.Of(_experiment)?.GatewayLoad(tps / Math.Max(1, nodes)) ?? 0));
     }
 
     /// <summary>Bytes from the clients to the node.</summary>

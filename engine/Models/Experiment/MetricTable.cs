@@ -158,6 +158,7 @@ public static class MetricTable
         Add(all, MetricScope.Run, "bottleneck", MetricUnit.Ratio, "utilisation");
         Add(all, MetricScope.Run, "operations", MetricUnit.Count, "invoked", "completed", "failed", "unknown",
             "readsByLeaders", "readsByFollowers");
+        Queries(all);
         return all;
     }
 
@@ -173,6 +174,15 @@ public static class MetricTable
         Add(all, MetricScope.Study, "seedSpread", MetricUnit.Rate, "low", "high");
         Add(all, MetricScope.Study, "bottleneck", MetricUnit.Ratio, "utilisation");
         return all;
+    }
+
+    private static void Queries(List<Metric> all)
+    {
+        Add(all, MetricScope.Run, "queries", MetricUnit.Rate, "offeredPerSecond", "answeredPerSecond");
+        Add(all, MetricScope.Run, "queries", MetricUnit.Ratio, "answeredShare");
+        Add(all, MetricScope.Run, "queries", MetricUnit.Count, "refused", "unanswered");
+        Distribution(all, "queries.latency");
+        Distribution(all, "queries.staleness");
     }
 
     private static void Nodes(List<Metric> all)

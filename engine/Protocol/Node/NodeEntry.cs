@@ -56,16 +56,16 @@ public sealed class NodeEntry
     /// The answer goes to <see cref="NodePorts.Clients"/>. A request that arrives before the node has started is lost.</summary>
     public void Operate(OperationRequest request) => _link.Replica.Tell(request);
 
-    /// <summary>Reads an account. The caller bounds how many requests wait.</summary>
-    /// <param name="account">An account that exists.</param>
+    /// <summary>Reads accounts between two batches. The caller bounds how many requests wait.</summary>
+    /// <param name="accounts">Accounts that exist, in any order. Not copied.</param>
     /// <param name="answer">Called once, unless the node stops; with null if it has no balances now. Must not block.</param>
-    public void ReadAccount(long account, Action<AccountReading?> answer)
+    public void ReadAccounts(long[] accounts, Action<AccountReading[]?> answer)
     {
         IActorRef ledger = _self.Role == NodeRole.Validator ? _link.Replica : _link.StreamSubscriber;
         if (ledger.IsNobody())
             answer(null);
         else
-            ledger.Tell(new ReadAccount(account, answer));
+            ledger.Tell(new ReadAccount(accounts, answer));
     }
 
     /// <summary>Requests a set of voters. The node must be a validator. Call this on all validators, including those that start

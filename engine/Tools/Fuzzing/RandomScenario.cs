@@ -12,6 +12,7 @@ public static class RandomScenario
     // A store rewrites an account many times for each transfer, so accounts of this size leave a backlog of minutes.
     private const long HugeAccountBytes = 50_000;
     private const int HugeAccountDrains = 4;
+    private const double QueryingShare = 0.06;
 
     /// <summary>Draws and reads the scenario of a seed, for a simulation.</summary>
     public static ScenarioReading Read(ulong seed) => Read(seed, isLive: false, mayBeFull: true);
@@ -53,6 +54,8 @@ public static class RandomScenario
         if (!isLive && HasHugeAccounts(settings.Experiment))
             swarm.Keys.Set("drain", $"{HugeAccountDrains * drainMs}ms");
 
+        if (!isLive && !outline.IsBusy && settings.Experiment.Workload.Closed is null && swarm.Chance("has queries", QueryingShare))
+            swarm.Always("workload.queries.perTransaction", 0.2, 2, 10);
         var faults = new DrawnFaults(swarm, outline);
         faults.DrawPlanned();
         swarm.Always("safety.liveness", "on");

@@ -52,6 +52,8 @@ public static class IgnoredSettings
         new("storage.engine", e => e.Storage.Engine == StateEngine.LevelDb, "LevelDB has the costs of RocksDB"),
         new("workload.client.protocol", e => e.Workload.Protocol != ClientProtocol.Driver && !e.Costs.Node.IsStated,
             "without the costs of a running node, every protocol costs `requestPerTransaction`"),
+        new("workload.queries.perTransaction", e => e.Workload.QueriesPerTransaction > 0 && !e.Costs.Node.IsStated,
+            "without the costs of a running node, a query costs only `requestPerTransaction`, its bytes and its read from the store"),
     ];
 
     /// <summary>The keys that a live run may warn of.</summary>

@@ -42,10 +42,15 @@ internal static class CostAdvice
     private static void Clients(ExperimentDefinition experiment, KeyValues table, WarningList warnings)
     {
         (string name, Workload workload) = (experiment.Costs.Name, experiment.Workload);
-        string[] borrowed = [.. ClientCosts.Of(workload.Protocol, workload.UsesTls).Select(ClientCostBuilder.KeyOf)
-            .Where(key => table.Has(key) && IsBorrowed(table.Value(key))).Select(key => key.Name)];
-        warnings.When(borrowed.Length > 0, "costs.protocol-guessed",
+        string ofProtocol = Borrowed(ClientCosts.Of(workload.Protocol, workload.UsesTls));
+        warnings.When(ofProtocol.Length > 0, "costs.protocol-guessed",
             $"The cost table {name} lacks costs of `{workload.Protocol.Name()}`, so these are guesses from the reference table: "
-            + $"{string.Join(", ", borrowed)}. {Remedy}");
+            + $"{ofProtocol}. {Remedy}");
+        string ofQueries = Borrowed(workload.QueriesPerTransaction > 0 ? ClientCosts.OfQueries(workload.Protocol) : []);
+        warnings.When(ofQueries.Length > 0, "costs.queries-guessed",
+            $"The cost table {name} lacks costs of queries, so these are guesses from the reference table: {ofQueries}. {Remedy}");
+
+        string Borrowed(IReadOnlyList<NodeCost> costs) => string.Join(", ",
+            costs.Select(ClientCostBuilder.KeyOf).Where(key => table.Has(key) && IsBorrowed(table.Value(key))).Select(key => key.Name));
     }
 }

@@ -16,13 +16,15 @@ internal static class ClientCostBuilder
 
     /// <summary>Removes the costs of other protocols, and borrows missing ones.</summary>
     /// <param name="table">The table, with the values of its base.</param>
-    /// <param name="client">The group <c>workload.client</c>; null if it could not be read.</param>
+    /// <param name="workload">The group <c>workload</c>; null if it could not be read.</param>
     /// <param name="readReference">Reads the reference table.</param>
     /// <param name="context">Knows the keys that have a range. They stay.</param>
-    public static void Complete(KeyValues table, KeyValues? client, Func<KeyValues?> readReference, ReadContext context)
+    public static void Complete(KeyValues table, KeyValues? workload, Func<KeyValues?> readReference, ReadContext context)
     {
-        IReadOnlyList<NodeCost> used = client is null ? []
-            : ClientCosts.Of(client.GetOr(WorkloadKeys.Protocol, ClientProtocol.Driver), client.GetOr(WorkloadKeys.ClientTls, false));
+        KeyValues? client = workload?.GetOr(WorkloadKeys.Client, null);
+        ClientProtocol protocol = client?.GetOr(WorkloadKeys.Protocol, ClientProtocol.Driver) ?? ClientProtocol.Driver;
+        NodeCost[] used = [.. ClientCosts.Of(protocol, client?.GetOr(WorkloadKeys.ClientTls, false) ?? false)
+            .Union(WorkloadBuilder.QueriesOf(workload) > 0 ? ClientCosts.OfQueries(protocol) : [])];
         foreach (Key key in ClientCosts.All.Except(used).Select(KeyOf).Where(key => !context.Inputs.Has(table.PathOf(key))))
             table.Remove(key);
 

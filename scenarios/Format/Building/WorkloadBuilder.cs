@@ -33,6 +33,7 @@ internal static class WorkloadBuilder
         ToLeader = workload.Get(WorkloadKeys.SubmitTo).ToLeader,
         Accounts = Accounts(workload.Get(WorkloadKeys.Accounts)),
         Operations = workload.Get(WorkloadKeys.Operations).Group is { } operations ? Operations(operations) : null,
+        QueriesPerTransaction = QueriesOf(workload),
         Stages = Stages(workload.Get(WorkloadKeys.Stages), loadTime),
     };
 
@@ -75,6 +76,10 @@ internal static class WorkloadBuilder
             read.Set(WorkloadKeys.Step, load.Step, reference);
         workload.Set(WorkloadKeys.Arrival, new Either<ArrivalProcess>(default, read), workload.At(WorkloadKeys.Arrival));
     }
+
+    /// <summary>The queries for each transaction; 0 if there are none, or if they could not be read.</summary>
+    public static double QueriesOf(KeyValues? workload) =>
+        workload?.GetOr(WorkloadKeys.Queries, null)?.GetOr(WorkloadKeys.QueriesPerTransaction, 0) ?? 0;
 
     /// <summary>How long each rate of an arrival process lasts.</summary>
     public static Duration StepOf(KeyValues? arrival) =>

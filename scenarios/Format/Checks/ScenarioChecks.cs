@@ -18,6 +18,7 @@ internal static class ScenarioChecks
         StageChecks.Run(root, context);
         ArrivalChecks.Run(root, context);
         OperationChecks.Run(root, context);
+        QueryChecks.Run(root, context);
         if (deployment is not null)
         {
             DeploymentChecks.Run(root, deployment, context);

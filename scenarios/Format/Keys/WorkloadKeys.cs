@@ -133,9 +133,15 @@ internal static class WorkloadKeys
     public static readonly Key<Either<string>> Operations = new("operations", new EitherShape<string>(NoneAlone, OperationKeys.Group),
         "Clients of a small key-value store on the validators, in addition to the transactions. Any validator answers reads, " +
         "and the leader orders writes. The results are checked for linearizability.") { Default = "none" };
+    public static readonly Key<double> QueriesPerTransaction = new("perTransaction", Quantities.Number.AtMost(10_000),
+        "Queries for each transaction that the stages offer. If 70 % of all requests are queries, this is 70 / 30 = 2.33.")
+    { Default = "0" };
+    public static readonly Key<KeyValues> Queries = new("queries",
+        new GroupShape("the queries group", QueriesPerTransaction) { Flow = true },
+        "Queries of balances, which clients send to the admitting nodes over their protocol.") { DefaultNote = "none" };
     public static readonly Key<IReadOnlyList<ListItem<KeyValues>>> Stages = new("stages", new ListShape<KeyValues>(Stage, 1, 1_000),
         "Offered load over time. The stages start at 0 and must cover `warmup` and `duration`.") { IsRequired = true };
 
     public static readonly GroupShape Group = new("the workload group", TransactionSize, Arrival, Retry, Client, SubmitTo, Imbalance,
-        Accounts, MixKeys.Mix, Operations, Stages);
+        Accounts, MixKeys.Mix, Queries, Operations, Stages);
 }

@@ -154,6 +154,11 @@ internal sealed class GroupShape : Shape<KeyValues>
             return "merge keys are not supported; write the keys out";
         if (name is "rate" or "tps" && Find(WorkloadKeys.Stages.Name) == WorkloadKeys.Stages)
             return "unknown key; give `run` or `compare` the option `--rate 50K`, or write `stages: [ { rate: 50K/s, for: rest } ]`";
+        if (name is "reads" or "readShare" or "readRatio" && Find(WorkloadKeys.Queries.Name) == WorkloadKeys.Queries)
+        {
+            return "unknown key; state reads as queries for each transaction: if 70 % of all requests are reads, "
+                + "set `workload.queries.perTransaction` to 2.33, which is 70 / 30";
+        }
         string near = NearestName.Hint(name, Keys.Select(k => k.Name));
         if (near.Length > 0)
             return "unknown key" + near;

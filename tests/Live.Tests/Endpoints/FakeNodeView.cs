@@ -2,7 +2,6 @@ using System.Collections.Concurrent;
 using System.Security.Cryptography;
 using Aurigraph.Live.Intake;
 using Aurigraph.Live.Nodes;
-using Aurigraph.Node.Ledger;
 using Aurigraph.Units;
 
 namespace Aurigraph.Live.Tests.Endpoints;
@@ -16,7 +15,7 @@ internal sealed class FakeNodeView(NodeId id) : INodeView
 
     public NodeEntrance? Entrance { get; set; }
 
-    public Action<long, Action<AccountReading?>>? Accounts { get; set; }
+    public AccountQueries? Accounts { get; set; }
 
     public NodeIdentity Identity { get; set; } = new()
     {

@@ -11,7 +11,7 @@ internal sealed partial class DemandModel
     {
         // Events that find a loop at unrelated instants: a batch for every node, and for an origin each submission and its check.
         double[] events = [.. _containers.Select(c => c.Role == NodeRole.Validator || c.Follow != StreamContent.None ? batches : 0)];
-        demand.DriverCores = (Cost(NodeCost.DriverIdle) + (demand.Tps * Cost(NodeCost.DriverPerTransaction))
+        demand.DriverCores += (Cost(NodeCost.DriverIdle) + (demand.Tps * Cost(NodeCost.DriverPerTransaction))
             + (batches * Cost(NodeCost.DriverPerBatch)) + (origins.Sum(o => o.Groups) * Cost(NodeCost.DriverPerSubmission))) / 1e9;
         double[] loops = [.. _containers.Select((_, c) => demand.Loops[c] + demand.Loops[_layout.Others(c).Loop])];
         if (_layout.Others(_layout.Leader) != _layout.Leading)

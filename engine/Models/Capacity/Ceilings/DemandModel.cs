@@ -51,6 +51,7 @@ internal sealed partial class DemandModel
         Order(demand, batches);
         Apply(demand, origins, batches);
         Feed(demand, batches);
+        Query(demand, origins);
         if (_costs.Node.IsStated)
             Run(demand, origins, batches);
         return demand;

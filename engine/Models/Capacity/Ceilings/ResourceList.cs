@@ -29,7 +29,7 @@ internal sealed partial class ResourceList
     public static IEnumerable<ResourceModel> Of(Layout layout)
     {
         var list = new ResourceList(layout);
-        return list.Cores().Concat(list.Traffic()).Concat(list.Waiting()).Concat(list.Writers());
+        return list.Cores().Concat(list.Traffic()).Concat(list.Waiting()).Concat(list.Writers()).Concat(list.Queried());
     }
 
     private IEnumerable<ResourceModel> Cores()

@@ -16,4 +16,5 @@ internal enum Work
     Waking,
     Collecting,
     Idling,
+    Queries,
 }

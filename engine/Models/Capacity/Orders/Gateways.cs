@@ -47,8 +47,12 @@ internal static class Gateways
         .Select(r => r.Name == ClientTraffic.GatewayName ? r with { Cores = Math.Ceiling(r.Cores * factor) } : r)));
 
     /// <summary>What the NIC of a gateway carries in each direction: requests and replies both enter and leave it.</summary>
-    public static double BytesPerSecond(ExperimentDefinition experiment, double tps) => ClientTraffic.Of(experiment) is { } traffic
-        ? traffic.BytesIn(tps) + traffic.BytesOut(tps) : tps * experiment.TransactionBytes;
+    public static double BytesPerSecond(ExperimentDefinition experiment, double tps)
+    {
+        double queries = tps * experiment.Workload.QueriesPerTransaction;
+        return (ClientTraffic.Of(experiment) is { } sent ? sent.BytesIn(tps) + sent.BytesOut(tps) : tps * experiment.TransactionBytes)
+            + (QueryTraffic.Of(experiment) is { } asked ? asked.BytesIn(queries) + asked.BytesOut(queries) : 0);
+    }
 
     /// <summary>In tenths of a core, and at least one tenth.</summary>
     private static double CoresFor(ExperimentDefinition experiment, double tps) =>

@@ -36,6 +36,8 @@ internal static class Strain
             double ns = (requests * (costs.Of(NodeCost.RequestWakeUp) + (cold * costs.Of(NodeCost.ColdRequest))))
                 + (checks * (costs.Of(NodeCost.HandOver) + (cold * costs.Of(NodeCost.ColdHandOver))));
             cores[origin.Container] += origin.Groups * ns / 1e9;
+            double queried = QueryTraffic.Of(experiment)?.GroupsAt(origin.Rate).PerSecond ?? 0;
+            cores[origin.Container] += queried * (costs.Of(NodeCost.WakeUp) + costs.Of(NodeCost.RequestWakeUp)) / 1e9;
         }
         return cores;
     }

@@ -17,7 +17,8 @@ namespace Aurigraph.Capacity.SteadyStates;
 /// <para>5. The 95th percentiles of finality in both halves of the window differ by at most 10 %, or by at most a twentieth of the lowest
 /// finality limit.</para>
 /// <para>6. Every node keeps up: none needed a snapshot or found its disk full, and none loses more than 2 ms per second with 95 %
-/// confidence. A loss below 50 ms per second, or a larger one that may be chance, is checked again in a longer window.</para></summary>
+/// confidence. A loss below 50 ms per second, or a larger one that may be chance, is checked again in a longer window.</para>
+/// <para>7. At least 99.9 % of the queries were answered, and their backlog grows by less than 1 % of their rate.</para></summary>
 public static class SteadyState
 {
     /// <summary>If a smaller share of the transactions becomes final, no longer window is tried.</summary>
@@ -60,6 +61,8 @@ public static class SteadyState
         string growth = Text($"the backlog grows by {trend.Slope:0} transactions per second");
         if (grows && trend.Slope > GrowthCertain * offered)
             return new SteadyVerdict(SteadyOutcome.Overloaded, growth) { IsTrendOfBacklog = true };
+        if (Unanswered(result.Queries) is { } unanswered)
+            return unanswered;
         if (result.Thresholds.FirstOrDefault(t => t is { Passed: false, Undecided: false }) is { } missed)
             return new SteadyVerdict(SteadyOutcome.MissesServiceLevel, $"{missed.Expression} fails: "
                 + (missed.Actual is { } actual ? Text($"{actual:0.###}{UnitOf(experiment, missed)}") : "nothing was measured"));
@@ -79,6 +82,19 @@ public static class SteadyState
             || lags.Any(l => l.Share > Math.Max(LagGrowthSuspect, slack));
         return verdict.Outcome == SteadyOutcome.Sustained ? verdict with { IsDoubtful = isDoubtful }
             : verdict with { IsTrendOfBacklog = trend.Slope > 0 };
+    }
+
+    /// <summary>The verdict on a run that fell short of its queries; null if it did not.</summary>
+    private static SteadyVerdict? Unanswered(QueryFigures? queries)
+    {
+        if (queries is null || (!(queries.AnsweredShare < FinalShareMin) && queries.Reaches(LoadShares.CarriedByPlan)))
+            return null;
+        string reason = queries.AnsweredShare < FinalShareMin ? Text($"{queries.AnsweredShare * 100:0.0#} % of the queries were answered")
+            : Text($"the backlog of queries grows by {queries.OfferedPerSecond - queries.AnsweredPerSecond:0} per second");
+        return new SteadyVerdict(SteadyOutcome.Overloaded, reason)
+        {
+            IsDoubtful = queries.AnsweredShare >= FinalShareInsufficient && queries.Reaches(LoadShares.CarriedBriefly),
+        };
     }
 
     /// <summary>The unit of the figure that a threshold limits, with a space in front; empty when it has none.</summary>

@@ -159,6 +159,27 @@ public enum NodeCost
     /// <summary>Its threads for HTTP and gRPC wake after a long sleep.</summary>
     DriverWakeUp,
 
+    /// <summary>The loop reads an account for a query.</summary>
+    QueryPerAccount,
+
+    /// <summary>It takes and answers a frame of queries from the load driver.</summary>
+    QueryPerFrame,
+
+    /// <summary>It takes and answers a request for accounts from the threads of HTTP or gRPC.</summary>
+    QueryPerRequest,
+
+    /// <summary>A node serves an HTTP request for an account.</summary>
+    HttpPerQuery,
+
+    /// <summary>It serves a gRPC call for accounts.</summary>
+    GrpcPerQuery,
+
+    /// <summary>It decodes and encodes an account of that call.</summary>
+    GrpcPerAccount,
+
+    /// <summary>The load driver chooses an account, and reads its balance.</summary>
+    DriverPerQuery,
+
     /// <summary>A host reads a block for one of its containers.</summary>
     HostPerRead,
 

@@ -1,5 +1,4 @@
 using System.Numerics;
-using Aurigraph.Experiment;
 using Aurigraph.Units;
 
 namespace Aurigraph.Experiment;
@@ -43,6 +42,15 @@ public sealed class AccountDraw
         }
         long rank = _firsts[group] + _generator.NextInt64(_counts[group]);
         return (long)((UInt128)rank * (UInt128)_step % (UInt128)_accounts);
+    }
+
+    /// <summary>Draws several accounts. An account may come more than once.</summary>
+    public long[] Next(int count)
+    {
+        long[] accounts = new long[count];
+        for (int i = 0; i < count; i++)
+            accounts[i] = Next();
+        return accounts;
     }
 
     /// <summary>Returns a step that visits every account before it repeats one: close to the golden ratio of the count, and coprime to

@@ -74,6 +74,9 @@ public sealed record Workload
     /// <summary>Clients of the key-value store; null if there are none.</summary>
     public ClientOperations? Operations { get; init; }
 
+    /// <summary>Queries of a balance for each transaction that the stages offer; 0 for none. They go to the admitting nodes.</summary>
+    public double QueriesPerTransaction { get; init; }
+
     /// <summary>The offered rate over time, without gaps from 0.</summary>
     public required IReadOnlyList<LoadStage> Stages { get; init; }
 

@@ -8,17 +8,8 @@ namespace Aurigraph.Node.Ledger;
 /// <param name="Applied">The reading includes all entries up to this one. From disk, it may include later ones.</param>
 public sealed record AccountReading(long Balance, ulong? LastNonce, LogIndex Applied);
 
-/// <summary>Asks the ledger for an account. The sender bounds how many requests wait.</summary>
-/// <param name="Account">An account that exists.</param>
-/// <param name="Answer">Called once by the ledger's actor; with null while a snapshot replaces the balances.</param>
-internal sealed record ReadAccount(long Account, Action<AccountReading?> Answer);
-
-/// <summary>The state store has read an account.</summary>
-/// <param name="Request">Who asked.</param>
-/// <param name="Source">The balances that asked the store.</param>
-/// <param name="Applied">The last applied entry at that time.</param>
-internal sealed record AccountFetched(ReadAccount Request, ILedgerBalances Source, LogIndex Applied)
-{
-    /// <summary>Receives the one balance.</summary>
-    public long[] Balance { get; } = new long[1];
-}
+/// <summary>Asks the ledger for accounts. The sender bounds how many requests wait.</summary>
+/// <param name="Accounts">Accounts that exist, in any order.</param>
+/// <param name="Answer">Called once by the ledger's actor, with a reading for each; with null while a snapshot replaces the
+/// balances.</param>
+internal sealed record ReadAccount(long[] Accounts, Action<AccountReading[]?> Answer);

@@ -37,11 +37,11 @@ internal sealed class BalancesInMemory(NodeId self, AccountBook accounts, IState
     }
 
     /// <inheritdoc/>
-    public void Read(ReadAccount request, LogIndex applied)
+    public void Read(ReadAccount request, LogIndex applied) => request.Answer(Array.ConvertAll(request.Accounts, account =>
     {
-        (long balance, ulong? lastNonce) = accounts.Read(request.Account);
-        request.Answer(new AccountReading(balance, lastNonce, applied));
-    }
+        (long balance, ulong? lastNonce) = accounts.Read(account);
+        return new AccountReading(balance, lastNonce, applied);
+    }));
 
     /// <inheritdoc/>
     public void CompleteEntry(LogIndex index)

@@ -60,13 +60,11 @@ internal sealed class BalancesOnDisk(NodeSettings settings, IBalanceStore store,
     /// <inheritdoc/>
     public void Read(ReadAccount request, LogIndex applied)
     {
-        if (_working.Find(request.Account) is { } balance)
-        {
-            request.Answer(new AccountReading(balance, LastNonce: null, applied));
-            return;
-        }
-        var fetched = new AccountFetched(request, this, applied);
-        store.Read(new[] { request.Account }, fetched.Balance, ledger, fetched);
+        var fetched = new AccountFetched(request, this, applied, _working.Find);
+        if (fetched.Missing.Length == 0)
+            request.Answer(fetched.Readings());
+        else
+            store.Read(fetched.Missing, fetched.Balances, ledger, fetched);
     }
 
     /// <inheritdoc/>

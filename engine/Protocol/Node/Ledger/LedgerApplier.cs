@@ -147,7 +147,7 @@ internal sealed class LedgerApplier(NodeSettings settings, NodePorts ports, IAct
                 return true;
             case AccountFetched read:
                 bool isCurrent = read.Source == _balances && !_restoring;
-                read.Request.Answer(isCurrent ? new AccountReading(read.Balance[0], LastNonce: null, read.Applied) : null);
+                read.Request.Answer(isCurrent ? read.Readings() : null);
                 return true;
             case LookupGroup group:
                 group.IsDone = true;

@@ -40,6 +40,10 @@ public sealed record ReferenceNetwork(string Name, (int Processes, int Nodes) Va
         new("stream", (1, 1), 1, 2_000, 20) { Protocol = ClientProtocol.GrpcBatch, Accounts = 10_000 },
         new("bulk", (1, 1), 1, 300_000, 20) { Protocol = ClientProtocol.GrpcBatch, Accounts = 1_000_000, IsWhole = true },
         new("replicated", (3, 1), 1, 300_000, 30) { Slim = 1, Size = 150, Accounts = 1_500_000, IsWhole = true },
+        new("queries", (1, 1), 1, 100, 50) { Queries = 8_000, Accounts = 1_000_000 },
+        new("http-queries", (1, 1), 1, 20, 50) { Queries = 150, Protocol = ClientProtocol.Http },
+        new("grpc-queries", (1, 1), 1, 20, 50) { Queries = 120, Protocol = ClientProtocol.Grpc },
+        new("bulk-queries", (1, 1), 1, 50, 50) { Queries = 8_000, Protocol = ClientProtocol.GrpcBatch, Accounts = 1_000_000 },
     ];
 
     private int Slim { get; init; }
@@ -66,6 +70,9 @@ public sealed record ReferenceNetwork(string Name, (int Processes, int Nodes) Va
 
     private ClientProtocol Protocol { get; init; }
 
+    /// <summary>Queries for each transaction.</summary>
+    private int Queries { get; init; }
+
     /// <summary>Whether it gets more single requests than two cores serve.</summary>
     private bool IsFlooded { get; init; }
 
@@ -77,11 +84,12 @@ public sealed record ReferenceNetwork(string Name, (int Processes, int Nodes) Va
     private int WarmupSeconds => IsFlooded || IsWhole ? 13 : 7;
 
     /// <summary>The rate of a flood swings by a fifth within seconds, and few networks measure the cost of a request.</summary>
-    private int WindowSeconds => IsFlooded ? 12 : 6;
+    private int WindowSeconds => IsFlooded ? 12 : Queries > 0 ? 3 : 6;
 
     /// <summary>Whether it measures only costs that an experiment can have.</summary>
     public bool IsNeededFor(ExperimentDefinition experiment) => (!IsSigned || experiment.Crypto.Scheme != SignatureScheme.None)
         && (!IsOnDisk || experiment.Storage.IsOnDisk) && (!IsEmulated || experiment.Live.EmulateNetwork)
+        && (Queries == 0 || experiment.Workload.QueriesPerTransaction > 0)
         && (Protocol == ClientProtocol.Driver || experiment.Workload.Protocol != ClientProtocol.Driver);
 
     /// <summary>The scenario on a machine, without its costs.</summary>
@@ -123,6 +131,7 @@ public sealed record ReferenceNetwork(string Name, (int Processes, int Nodes) Va
             workload:
               transactionSize: {{Size}}B
               accounts: { count: {{Accounts}} }
+              queries: { perTransaction: {{Queries}} }
               client: { host: here, protocol: {{Protocol.Name()}} }
               stages: [ { rate: {{Rate}}/s, for: rest } ]
 

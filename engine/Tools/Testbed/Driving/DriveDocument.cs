@@ -2,6 +2,7 @@ using System.Text.Json.Nodes;
 using Aurigraph.Experiment;
 using Aurigraph.Live.Load;
 using Aurigraph.Reports.Model;
+using Aurigraph.Reports.Workloads;
 using Aurigraph.Units;
 
 namespace Aurigraph.Testbed.Driving;
@@ -49,6 +50,8 @@ public static class DriveDocument
                 ["max"] = figures.Finality.Max,
             },
         };
+        if (figures.Queries is { } queries)
+            document["queries"] = QueryDocument.Of(queries);
         return JsonText.Of(Caveats.OfLive(order.Experiment).AddTo(document));
     }
 

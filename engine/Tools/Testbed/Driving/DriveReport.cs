@@ -3,6 +3,7 @@ using Aurigraph.Live.Load;
 using Aurigraph.Measurement;
 using Aurigraph.Reports.Model;
 using Aurigraph.Reports.Text;
+using Aurigraph.Reports.Workloads;
 using Aurigraph.Units;
 
 namespace Aurigraph.Testbed.Driving;
@@ -53,6 +54,8 @@ public static class DriveReport
         Distribution f = figures.Finality;
         yield return new("finality", $"p50 {NumberFormat.Milliseconds(f.P50)}, p95 {NumberFormat.Milliseconds(f.P95)}, "
             + $"p99 {NumberFormat.Milliseconds(f.P99)}, slowest {NumberFormat.Milliseconds(f.Max)}, by this machine's clock");
+        if (figures.Queries is { } queries)
+            yield return new("queries", QueryWords.Line(queries));
     }
 
     private static IEnumerable<string> Remarks(ExperimentDefinition experiment, DriverFigures figures)

@@ -43,6 +43,10 @@ internal sealed class TransactionService(EndpointContext node) : V11.Transaction
     public override Task<Transaction> GetStatus(StatusRequest request, ServerCallContext context) => AnswerAsync(
         context, async () => GrpcMessages.Of(await node.Intake.FindAsync(request.Id, context.CancellationToken).ConfigureAwait(false)));
 
+    /// <inheritdoc/>
+    public override Task<AccountsReply> GetAccounts(AccountsRequest request, ServerCallContext context) =>
+        AnswerAsync(context, () => AccountsCall.AnswerAsync(node, request, context.CancellationToken));
+
     /// <summary>Reads a request only when the window has room. The flow control of HTTP/2 then stops the client. Reading does not wait
     /// for the last result, which may wait for Redis.</summary>
     public override Task SubmitStream(

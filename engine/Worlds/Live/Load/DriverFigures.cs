@@ -34,6 +34,9 @@ public sealed record DriverFigures
     /// <summary>Longest delay between a due time and its submission, in milliseconds.</summary>
     public required double LatenessMs { get; init; }
 
+    /// <summary>What became of the queries, without their staleness; null if the load has none.</summary>
+    public QueryFigures? Queries { get; init; }
+
     /// <summary>Transactions rejected for any reason.</summary>
     public long RefusedAll => Refused.Values.Sum();
 

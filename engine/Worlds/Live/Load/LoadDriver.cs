@@ -1,6 +1,7 @@
 using Aurigraph.Experiment;
 using Aurigraph.Live.Load.Channels;
 using Aurigraph.Live.Load.Clients;
+using Aurigraph.Live.Load.Queries;
 using Aurigraph.Live.Network;
 using Aurigraph.Live.Nodes;
 using Aurigraph.Live.Time;
@@ -87,11 +88,14 @@ public sealed class LoadDriver : IAsyncDisposable
         // Without a journal, the nodes belong to no run, and may fail although the scenario has no faults.
         bool watches = workload.ToLeader || GatewayChecks.AreRun(experiment) || (workload.FailsOver && journal is null);
         _isPlain = !watches && workload is { Closed: null, Retry: null, Resends: false };
-        if (!_isPlain || workload.Operations is not null)
+        if (!_isPlain || workload.Operations is not null || workload.QueriesPerTransaction > 0)
         {
             NodeId[] watched = watches ? [.. _drivers.Keys] : [];
             _clients = new LiveClients(
-                experiment, options, watched.ToDictionary(n => n, n => new ReadinessWatch(n, HttpOf(n, targets[n]))));
+                experiment, options, watched.ToDictionary(n => n, n => new ReadinessWatch(n, HttpOf(n, targets[n]))))
+            {
+                Queries = QueriesTo(targets, options, journal),
+            };
         }
     }
 
@@ -141,6 +145,8 @@ public sealed class LoadDriver : IAsyncDisposable
     public async Task ConnectAsync(int attempts, CancellationToken cancellation)
     {
         await ConnectOriginsAsync(attempts, cancellation).ConfigureAwait(false);
+        if (_clients?.Queries is { } queries)
+            await queries.ConnectAsync(cancellation).ConfigureAwait(false);
         _clients?.Connect();
     }
 
@@ -180,7 +186,7 @@ public sealed class LoadDriver : IAsyncDisposable
         ClientShare[] plain = _isPlain ? ClientShare.Of(_experiment.Workload, _admitting, new SeededGenerator(_experiment.Seed)) : [];
         foreach (ClientShare share in plain)
             _drivers.GetValueOrDefault(share.Node)?.Start(share.Arrivals, start, start + _loadTime);
-        _clients?.Start(start, _admitting, _isPlain ? [] : _drivers, LatenessMax * _experiment.Live.Slowdown);
+        _clients?.Start(start, _admitting, _drivers, _isPlain, LatenessMax * _experiment.Live.Slowdown);
     }
 
     /// <summary>Returns the measurements so far.</summary>
@@ -212,6 +218,7 @@ public sealed class LoadDriver : IAsyncDisposable
             AcknowledgedTps = seconds > 0 ? acknowledged / seconds : 0,
             Finality = finality.ToDistribution(),
             LatenessMs = Lateness.Milliseconds,
+            Queries = _clients?.Queries?.Figures(VirtualTime.Min(_stopped, MonotonicClock.Instance.Now) - _start),
         };
     }
 
@@ -276,6 +283,19 @@ public sealed class LoadDriver : IAsyncDisposable
         _experiment.Workload.Protocol == ClientProtocol.Driver
             ? DriverChannel.To(node, LiveNode.EndPointOf(target), options)
             : HttpOf(node, target).OpenAsync;
+
+    private LiveQueries? QueriesTo(IReadOnlyDictionary<NodeId, NodeAddress> targets, ClientOptions options, JournalProbe? journal)
+    {
+        return _experiment.Workload.QueriesPerTransaction > 0
+            ? new LiveQueries(_experiment, _drivers.Keys.ToDictionary(node => node, ChannelOf), journal) : null;
+
+        IQueryChannel ChannelOf(NodeId node) => _experiment.Workload.Protocol switch
+        {
+            ClientProtocol.Driver => new DriverQueries(node, LiveNode.EndPointOf(targets[node]), options),
+            ClientProtocol.Http => new HttpQueries(HttpOf(node, targets[node]).NewHttpClient()),
+            _ => new GrpcQueries(node, HttpOf(node, targets[node])),
+        };
+    }
 
     /// <summary>A node's HTTP port follows its port for drivers.</summary>
     private PublicEndpoint HttpOf(NodeId node, NodeAddress target)

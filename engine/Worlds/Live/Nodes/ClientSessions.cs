@@ -1,4 +1,5 @@
 using Aurigraph.Live.Load;
+using Aurigraph.Live.Load.Queries;
 using Aurigraph.Live.Logging;
 using Aurigraph.Live.Network;
 using Aurigraph.Live.Time;
@@ -28,6 +29,9 @@ internal sealed class ClientSessions(Action<TransactionGroup>? submit, int trans
     /// <summary>Takes a request of the key-value store; null if the node serves none.</summary>
     public Action<ClientConnection, ReadOnlyMemory<byte>>? Operate { get; init; }
 
+    /// <summary>Takes queries of balances; null if the node answers none.</summary>
+    public QuerySessions? Queries { get; init; }
+
     /// <inheritdoc/>
     public void Opened(ClientConnection connection) => connection.State = new Promises();
 
@@ -42,6 +46,8 @@ internal sealed class ClientSessions(Action<TransactionGroup>? submit, int trans
                 throw new FormatException("This node admits no transactions; see `workload.submitTo`.");
             else if (frame.Type == ClientFrames.Submit)
                 submit(ReadSubmission(connection, frame.Payload));
+            else if (frame.Type == QueryFrames.Query && Queries is not null)
+                Queries.Take(connection, frame.Payload.Span);
             else if (frame.Type == ClientFrames.Offer)
                 OnOffer(connection, ClientFrames.ReadCount(frame.Payload.Span));
             else

@@ -35,8 +35,8 @@ public interface INodeView
     /// <summary>Takes whole batches, of which no status is kept; null if the node admits no transactions.</summary>
     NodeEntrance? Entrance => null;
 
-    /// <summary>Reads an account as <see cref="Aurigraph.Node.NodeEntry.ReadAccount"/> does; null if the node keeps none.</summary>
-    Action<long, Action<AccountReading?>>? Accounts => null;
+    /// <summary>Reads accounts; null if the node keeps none.</summary>
+    AccountQueries? Accounts => null;
 
     /// <summary>Submits a transaction of an HTTP client. It is verified, admitted, batched and ordered like any other.</summary>
     /// <param name="transaction">The whole transaction, including the signature.</param>

@@ -218,6 +218,7 @@ internal sealed partial class LiveNode : IAsyncDisposable
             Calls = CallMemory.Of(_shared.Budget),
             IsCutOff = () => peers.Readiness.Judge().IsCutOff,
         };
+        var queries = new AccountQueries(entry.ReadAccounts, () => peers.Readiness.Judge().Outdated);
         SocketNetwork network = OpenNetwork(
             NetworkOptions(experiment, addresses, credentials, loop) with { Agreement = agreement }, new NodeArrivals(entry.Receiver),
             entrance is null && operations is null ? null
@@ -225,6 +226,7 @@ internal sealed partial class LiveNode : IAsyncDisposable
                 {
                     Gate = gate,
                     Calls = LedgerSetup.CallsOf(experiment, settings.Origin),
+                    Queries = new QuerySessions(queries, experiment.Workload.Accounts.Count),
                     Operate = operations is null ? null : (from, payload) => entry.Operate(operations.Read(from, payload.Span)),
                 });
         foreach (IChore chore in peers.Chores)
@@ -245,7 +247,7 @@ internal sealed partial class LiveNode : IAsyncDisposable
             Archive = feed,
             Members = peers.Voters,
             Entrance = entrance,
-            Accounts = Executes(settings) ? entry.ReadAccount : null,
+            Accounts = Executes(settings) ? queries : null,
         };
         await OpenEndpointsAsync(view, addresses, credentials, watch).ConfigureAwait(false);
         _meter = meter;

@@ -2,7 +2,6 @@ using Aurigraph.Live.Intake;
 using Aurigraph.Live.Services;
 using Aurigraph.Live.Statuses;
 using Aurigraph.Node.Archives;
-using Aurigraph.Node.Ledger;
 using Aurigraph.Node.Membership;
 using Aurigraph.Storage.Archives;
 using Aurigraph.Units;
@@ -29,7 +28,7 @@ internal sealed class NodeView(NodeIdentity identity, NodeCounters counters, Nod
     public NodeEntrance? Entrance { get; init; }
 
     /// <inheritdoc/>
-    public Action<long, Action<AccountReading?>>? Accounts { get; init; }
+    public AccountQueries? Accounts { get; init; }
 
     /// <inheritdoc/>
     public IReadOnlyList<NodeId>? Voters => Members?.Voters;

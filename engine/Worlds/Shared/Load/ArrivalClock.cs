@@ -80,7 +80,9 @@ public sealed class ArrivalClock
         {
             double length = (stage.End - stage.Start).Seconds;
             double passed = Math.Min(length, (time.Nanoseconds - stage.Start.Nanoseconds) / 1e9);
-            if (passed <= 0)
+            if (passed < 0)
+                break;
+            if (passed == 0)
                 continue;
             double rateThen = stage.From.PerSecond + ((stage.To.PerSecond - stage.From.PerSecond) * passed / length);
             arrived += (stage.From.PerSecond + rateThen) / 2 * _share * passed;

@@ -55,6 +55,20 @@ public sealed class CommitRecorder(
         return from == VirtualTime.Never || until == VirtualTime.Never ? Duration.Zero : until - from;
     }
 
+    /// <summary>For how long a state has lacked a committed entry; zero if it has them all.</summary>
+    /// <param name="applied">The last entry that the state includes.</param>
+    /// <param name="now">The current time.</param>
+    public Duration StalenessOf(LogIndex applied, VirtualTime now)
+    {
+        // A leader that is killed may not have noted its last commits.
+        for (long index = applied.Value + 1; index <= Committed.Value; index++)
+        {
+            if (At(new LogIndex(index)).CommittedAt is var committed && committed <= now)
+                return now - committed;
+        }
+        return Duration.Zero;
+    }
+
     /// <summary>A leader appended an entry.</summary>
     public void OnProposed(LogIndex index, VirtualTime now) => At(index).ProposedAt = now;
 

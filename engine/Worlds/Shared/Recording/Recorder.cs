@@ -3,6 +3,7 @@ using Aurigraph.Measurement;
 using Aurigraph.Node.Events;
 using Aurigraph.Node.Ports;
 using Aurigraph.Units;
+using Aurigraph.Worlds.Clients.Queries;
 using Aurigraph.Worlds.Events;
 
 namespace Aurigraph.Worlds.Recording;
@@ -27,6 +28,9 @@ public sealed class Recorder(IClock clock, RunWindow window, VotingConfiguration
 
     /// <summary>Records transactions.</summary>
     public TransactionRecorder Transactions => _transactions ??= new TransactionRecorder(window, Standstills);
+
+    /// <summary>Records queries of balances.</summary>
+    public QueryRecorder Queries => field ??= new QueryRecorder(window, Commits);
 
     /// <summary>Records standstills.</summary>
     public StandstillRecorder Standstills { get; } = new(heartbeat);
@@ -99,6 +103,11 @@ public sealed class Recorder(IClock clock, RunWindow window, VotingConfiguration
         Log?.Add(now, nodeEvent);
         if (nodeEvent is MessageSent)
             return; // Raised only for logs, so nothing else may depend on it.
+        if (nodeEvent is Queried queried)
+        {
+            Queries.On(queried, now);
+            return; // Queries change nothing, so they would only displace the events that explain a failure.
+        }
         _tail.Add(now, nodeEvent);
         if (nodeEvent is MessageReceived)
             return; // The most frequent event explains the others; no figure or check depends on it.

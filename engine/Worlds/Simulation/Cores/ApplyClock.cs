@@ -24,6 +24,9 @@ internal sealed class ApplyClock
     /// <summary>How often the node has crashed. A job that waited across a crash must not begin.</summary>
     public long Crashes { get; private set; }
 
+    /// <summary>Called when a job has ended, before the next batch begins; null if nothing waits for that.</summary>
+    public Action? BetweenBatches { get; set; }
+
     /// <summary>Whether a batch that comes now follows the one before without a break.</summary>
     public bool IsContinuing(VirtualTime now) => FreeAt > now || _jobEnded == now;
 
@@ -41,6 +44,7 @@ internal sealed class ApplyClock
             _inJobs += Running(now);
         _jobs--;
         _jobEnded = now;
+        BetweenBatches?.Invoke();
     }
 
     /// <summary>Adds the time of batches that the node applied in a handler.</summary>

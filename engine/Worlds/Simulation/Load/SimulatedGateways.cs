@@ -41,6 +41,10 @@ internal sealed class SimulatedGateways
     public SimulatedGateway? FailingSubmission(NodeId node) =>
         _keepsOrder ? FailingStream(node) : AreAllUp ? null : Failing(_turns.At(node)++);
 
+    /// <summary>Whether queries fail at a lost gateway.</summary>
+    /// <param name="turn">Counts the groups of queries to one node.</param>
+    public bool FailsQueries(long turn) => !AreAllUp && Failing(turn) is not null;
+
     /// <summary>The lost gateway that keeps clients who send again from a node; null if there is none, and for other clients.</summary>
     public SimulatedGateway? FailingStream(NodeId node) => _keepsOrder && !AreAllUp ? Failing(node.Number - 1) : null;
 

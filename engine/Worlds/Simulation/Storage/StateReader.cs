@@ -80,7 +80,15 @@ internal sealed class StateReader(VirtualDisk disk, ICorePool cores, int node, i
         return Read(transactions, accounts, batches: 1, completion);
     }
 
-    private bool Read(double transactions, double lookups, int batches, IKernelEvent completion)
+    /// <summary>Starts to read the accounts of some queries. They are as popular as the accounts of transactions.</summary>
+    /// <returns>Whether it takes no time. If not, the completion fires when the accounts are read.</returns>
+    public bool LookUpQueried(int accounts, int requests, IKernelEvent completion)
+    {
+        double transactions = accounts / shape.Model.ReadsPerTransaction;
+        return Read(transactions, accounts * shape.Model.LookupShare(_held, transactions), requests, completion, triesCache: false);
+    }
+
+    private bool Read(double transactions, double lookups, int batches, IKernelEvent completion, bool triesCache = true)
     {
         StoreModel model = shape.Model;
         double reads = transactions * model.ReadsPerTransaction;
@@ -92,7 +100,7 @@ internal sealed class StateReader(VirtualDisk disk, ICorePool cores, int node, i
         _owed -= blocks;
         Blocks += blocks;
         var cpu = new Duration((long)Math.Round((lookups * model.ReadCpuNs) + (blocks * model.MissCpuNs)));
-        if (wakes is not null && model.OffersCachedLookups && blocks == 0 && lookups <= StoreModel.CachedLookupsMax)
+        if (triesCache && wakes is not null && model.OffersCachedLookups && blocks == 0 && lookups <= StoreModel.CachedLookupsMax)
         {
             wakes.LookUpOnLoop(lookups, cpu);
             return true;

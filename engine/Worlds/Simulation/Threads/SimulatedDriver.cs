@@ -54,6 +54,14 @@ internal sealed class SimulatedDriver : IKernelEvent
             _requests.SubmitOfStream(0, time, _quantum, completion);
     }
 
+    /// <summary>The driver makes the requests for some queries, and reads the answers. The completion fires when it has.</summary>
+    public void Ask(QueryTraffic traffic, int queries, double wakeUps, IKernelEvent completion)
+    {
+        double cost = traffic.DrivingNs(queries, (of, amount) => _meter.Cost(of, amount))
+            + _meter.Cost(NodeCost.DriverWakeUp, wakeUps * _warmth.Run(_kernel.Now));
+        _requests.SubmitOfStream(0, WorkMeter.Time(Math.Max(1, cost)), _quantum, completion);
+    }
+
     /// <summary>A node has closed a batch, whose answer the driver will read.</summary>
     public void OnBatch() => Charge(_meter.Cost(NodeCost.DriverPerBatch, 1));
 

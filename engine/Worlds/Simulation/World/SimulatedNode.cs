@@ -101,6 +101,8 @@ internal sealed class SimulatedNode : IOperationTarget
         Stores = parts.Full is { } full
             ? new StoresOnFiles(this, settings, hardware, full, _generator, OnDiskFailed)
             : new ModelledStores(settings, hardware, parts, _generator, OnDiskFailed);
+        if (settings.IsOrigin && QueryTraffic.Of(_experiment) is { } queries)
+            Queries = new QueryPath(parts, this, queries, new QueriedLedger(parts, this, queries, _apply, _state.Reader));
     }
 
     /// <summary>The node's ID.</summary>
@@ -129,6 +131,9 @@ internal sealed class SimulatedNode : IOperationTarget
 
     /// <summary>The endpoints of its latest incarnation; null unless the world has a <see cref="RecipeClient"/> that may use it.</summary>
     public ClientDoor? Door { get; private set; }
+
+    /// <summary>The way of queries to it; null if it gets none.</summary>
+    public QueryPath? Queries { get; }
 
     /// <summary>Whether it speaks the newest protocol version from its next start on, whatever the scenario holds it at.</summary>
     public bool IsUpgraded { get; set; }
@@ -276,6 +281,7 @@ internal sealed class SimulatedNode : IOperationTarget
         _entry = null;
         _probe!.Die();
         _socket?.Flush();
+        Queries?.Drop();
         _path?.Flush();
     }
 
@@ -337,14 +343,11 @@ internal sealed class SimulatedNode : IOperationTarget
     public void ReadAccount(long account, Action<AccountReading> answered)
     {
         if (_settings.Executes)
-            _entry?.ReadAccount(account, Answer);
-
-        void Answer(AccountReading? reading)
-        {
-            if (reading is not null)
-                answered(reading);
-        }
+            ReadAccounts([account], readings => Array.ForEach(readings ?? [], answered));
     }
+
+    /// <summary>Calls <see cref="NodeEntry.ReadAccounts"/>. A node that is down does not answer.</summary>
+    public void ReadAccounts(long[] accounts, Action<AccountReading[]?> answer) => _entry?.ReadAccounts(accounts, answer);
 
     /// <summary>Tells a running node which members should vote.</summary>
     public void SetVoters(IReadOnlyList<NodeId> voters) => _entry?.SetVoters(voters);

@@ -13,6 +13,7 @@ using Aurigraph.Units;
 using Aurigraph.Worlds;
 using Aurigraph.Worlds.Clients;
 using Aurigraph.Worlds.Clients.Operations;
+using Aurigraph.Worlds.Clients.Queries;
 using Aurigraph.Worlds.Events;
 using Aurigraph.Worlds.Recording;
 
@@ -24,6 +25,7 @@ internal sealed class SimulatedWorld : IDisposable
     private readonly VirtualActorSystem _actors;
     private readonly NodeMap<SimulatedNode> _byId = new();
     private readonly SimulatedDriver? _driver;
+    private QueryLoad? _queries;
 
     public SimulatedWorld(ExperimentDefinition experiment, Trace trace, IEventLog? log = null)
     {
@@ -148,7 +150,7 @@ internal sealed class SimulatedWorld : IDisposable
     /// is <see cref="Unfinished"/>.</summary>
     public bool IsQuiet =>
         Recorder.Transactions.InFlight == 0 && Load.Held == 0 && Operations is null or { IsQuiet: true }
-        && !Lagging.Any() && !Unfinished.Any();
+        && _queries is null or { IsOver: true } && !Lagging.Any() && !Unfinished.Any();
 
     /// <summary>What else a run in full detail must finish in order to recover, as clauses.</summary>
     public IEnumerable<string> Unfinished => Full is not null && Experiment.MustRecover ? Full.Backlog : [];
@@ -222,6 +224,8 @@ internal sealed class SimulatedWorld : IDisposable
         NodeId[] origins = [.. Nodes.Select(n => n.Id).Where(id => id.Role == Experiment.Workload.SubmitTo)];
         Load = new TransactionLoad(time, new SimulatedOrigins(this), Experiment, origins, seeds);
         Recorder.Clients = Load.WaitsForAnswers ? Load : null;
+        if (Experiment.Workload.QueriesPerTransaction > 0)
+            _queries = new QueryLoad(time, new SimulatedOrigins(this), Experiment, origins, id => Find(id).Queries!, Recorder.On);
         if (Experiment.Workload.Operations is { } operations)
         {
             Operations = new OperationLoad(

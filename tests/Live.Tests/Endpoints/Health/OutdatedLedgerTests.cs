@@ -15,7 +15,7 @@ public sealed class OutdatedLedgerTests
     {
         await using RunningEndpoints node =
             await RunningEndpoints.StartAsync(new EndpointSettings { Contracts = () => LedgerState.Empty.Contracts });
-        node.View.Accounts = (_, answer) => answer(new AccountReading(5, null, new LogIndex(19)));
+        node.View.Accounts = new((_, answer) => answer([new AccountReading(5, null, new LogIndex(19))]), () => node.View.Read().Outdated);
         Assert.Equal(usual, (await node.GetAsync(path)).Status);
 
         node.View.Reading = () => FakeNodeView.Blank with { Outdated = "entry 20 is committed" };

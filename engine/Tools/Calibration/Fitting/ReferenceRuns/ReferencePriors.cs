@@ -16,7 +16,9 @@ internal static class ReferencePriors
         (NodeCost.UncompiledPerMessage, 50e3), (NodeCost.LookUpPerAccount, 1e3), (NodeCost.CheckpointCopyPerByte, 1),
         (NodeCost.FlushPerByte, 5), (NodeCost.HttpPerTransaction, 70e3), (NodeCost.HttpPerByte, 5), (NodeCost.GrpcPerTransaction, 70e3),
         (NodeCost.GrpcPerBatch, 40e3), (NodeCost.GrpcPerByte, 1.5), (NodeCost.RequestWakeUp, 60e3), (NodeCost.ColdRequest, 400e3),
-        (NodeCost.StatusPerTransaction, 1e3), (NodeCost.UncompiledPerRequest, 300e3));
+        (NodeCost.StatusPerTransaction, 1e3), (NodeCost.UncompiledPerRequest, 300e3), (NodeCost.QueryPerAccount, 200),
+        (NodeCost.QueryPerFrame, 30e3), (NodeCost.QueryPerRequest, 5e3), (NodeCost.HttpPerQuery, 50e3), (NodeCost.GrpcPerQuery, 70e3),
+        (NodeCost.GrpcPerAccount, 200));
 
     /// <summary>Costs that are also timed in a loop, which no node can beat, with a guess of how many times more a node may pay.</summary>
     private static readonly (CostKey Cost, double Times)[] InLoops =
@@ -34,7 +36,7 @@ internal static class ReferencePriors
     public static IReadOnlyList<NormalPrior> Driver { get; } = Rough(
         (NodeCost.DriverIdle, 20e6), (NodeCost.DriverPerSubmission, 50e3), (NodeCost.DriverPerBatch, 100e3),
         (NodeCost.DriverPerTransaction, 1e3), (NodeCost.DriverPerHttp, 70e3), (NodeCost.DriverPerGrpc, 70e3),
-        (NodeCost.DriverPerGrpcBatch, 60e3), (NodeCost.DriverWakeUp, 600e3));
+        (NodeCost.DriverPerGrpcBatch, 60e3), (NodeCost.DriverWakeUp, 600e3), (NodeCost.DriverPerQuery, 200));
 
     /// <summary>CPU times of a host outside its containers, in nanoseconds.</summary>
     public static IReadOnlyList<NormalPrior> Host { get; } = Rough((NodeCost.HostPerRead, 10e3), (NodeCost.HostPerWrittenByte, 0.5));

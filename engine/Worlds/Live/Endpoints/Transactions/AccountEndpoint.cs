@@ -10,13 +10,29 @@ namespace Aurigraph.Live.Endpoints.Transactions;
 /// <summary>Returns the balance and the last nonce of an account, unless this node is cut off or behind.</summary>
 internal sealed class AccountEndpoint(EndpointContext context)
 {
-    /// <summary>Requests stay at a stalled ledger after their clients have given up, so the limit on connections is no bound.</summary>
-    private const int WaitingMax = 1_000;
-
-    private int _waiting;
-
     public static void Map(RouteTable routes, EndpointContext context) =>
         routes.MapGet("/api/v11/accounts/{id}", new AccountEndpoint(context).SendAsync);
+
+    /// <summary>Asks the ledger for accounts that exist, for HTTP and for gRPC.</summary>
+    /// <exception cref="RequestRefusedException">The node keeps no accounts, or cannot show them now.</exception>
+    public static async Task<AccountReading[]> ReadAsync(EndpointContext node, long[] accounts, CancellationToken aborted)
+    {
+        if (node.View.Accounts is not { } queries)
+            throw new RequestRefusedException(new Refusal(StatusCodes.Status421MisdirectedRequest,
+                "this node executes no transactions, so it keeps no accounts", "a validator or a business node"));
+        TaskCompletionSource<AccountReading[]?> answer = new(TaskCreationOptions.RunContinuationsAsynchronously);
+        if (queries.Ask(accounts, answer.SetResult) is { } reason)
+            throw Unavailable(reason);
+        try
+        {
+            return await answer.Task.WaitAsync(node.Settings.SubmissionTimeout, node.Settings.Clock, aborted).ConfigureAwait(false)
+                ?? throw Unavailable("the node is starting, or is loading a snapshot");
+        }
+        catch (TimeoutException)
+        {
+            throw Unavailable("the ledger of the node did not answer in time");
+        }
+    }
 
     private static RequestRefusedException Unavailable(string error) =>
         new(new Refusal(StatusCodes.Status503ServiceUnavailable, error, "ask again later, or ask another node"));
@@ -24,17 +40,7 @@ internal sealed class AccountEndpoint(EndpointContext context)
     private async Task SendAsync(HttpContext http)
     {
         long account = AccountOf((string)http.Request.RouteValues["id"]!);
-        AccountReading reading;
-        try
-        {
-            reading = await AskLedgerAsync(account)
-                .WaitAsync(context.Settings.SubmissionTimeout, context.Settings.Clock, http.RequestAborted).ConfigureAwait(false)
-                ?? throw Unavailable("the node is starting, or is loading a snapshot");
-        }
-        catch (TimeoutException)
-        {
-            throw Unavailable("the ledger of the node did not answer in time");
-        }
+        AccountReading reading = (await ReadAsync(context, [account], http.RequestAborted).ConfigureAwait(false))[0];
         JsonObject reply = new JsonObject { ["address"] = account.ToString(CultureInfo.InvariantCulture), ["balance"] = reading.Balance }
             .WithKnown("lastNonce", reading.LastNonce?.ToString(CultureInfo.InvariantCulture))
             .WithKnown("lastApplied", reading.Applied.Value);
@@ -48,26 +54,5 @@ internal sealed class AccountEndpoint(EndpointContext context)
             throw TransactionBytes.Wrong("id", "this is not the number of an account", expected);
         return account < context.View.Identity.Accounts ? account
             : throw new RequestRefusedException(new Refusal(StatusCodes.Status404NotFound, "there is no such account", expected, "id"));
-    }
-
-    private Task<AccountReading?> AskLedgerAsync(long account)
-    {
-        if (context.View.Accounts is not { } read)
-            throw new RequestRefusedException(new Refusal(StatusCodes.Status421MisdirectedRequest,
-                "this node executes no transactions, so it keeps no accounts", "a validator or a business node"));
-        if (context.View.Read().Outdated is { } reason)
-            throw Unavailable(reason);
-        if (Interlocked.Increment(ref _waiting) > WaitingMax)
-        {
-            Interlocked.Decrement(ref _waiting);
-            throw Unavailable("too many requests wait for the ledger of the node");
-        }
-        TaskCompletionSource<AccountReading?> answer = new(TaskCreationOptions.RunContinuationsAsynchronously);
-        read(account, reading =>
-        {
-            Interlocked.Decrement(ref _waiting);
-            answer.SetResult(reading);
-        });
-        return answer.Task;
     }
 }

@@ -26,7 +26,8 @@ internal sealed class PublicEndpoint(
     /// <summary>The shortest of so many requests is the round trip. The others may have waited for a core or for the compiler.</summary>
     private const int RoundTripSamples = 8;
 
-    private static readonly TimeSpan ConnectTimeout = TimeSpan.FromSeconds(30);
+    /// <summary>How long the first requests to a node may take together.</summary>
+    public static readonly TimeSpan ConnectTimeout = TimeSpan.FromSeconds(30);
 
     public ExperimentDefinition Experiment => experiment;
 
@@ -53,8 +54,7 @@ internal sealed class PublicEndpoint(
         {
             using HttpClient asking = NewHttpClient();
             JsonObject info = await ReadInfoAsync(asking, patience.Token).ConfigureAwait(false);
-            int port = !experiment.Workload.Protocol.IsGrpc() ? http.Port
-                : (int?)info["network"]?["ports"]?["grpc"] ?? throw new HttpRequestException("it serves no gRPC");
+            int port = experiment.Workload.Protocol.IsGrpc() ? GrpcPortIn(info) : http.Port;
             PublicChannel channel = experiment.Workload.Protocol switch
             {
                 ClientProtocol.Http => new PollingChannel(this, events, new HttpCalls(Client(port))),
@@ -74,6 +74,16 @@ internal sealed class PublicEndpoint(
 
     /// <summary>Makes a client for the node's HTTP port, without a time-out. The caller disposes of it.</summary>
     public HttpClient NewHttpClient() => Client(http.Port);
+
+    /// <summary>Asks the node for its gRPC port. What it throws is a failure by <see cref="IsFailure"/>.</summary>
+    public async Task<int> ReadGrpcPortAsync(CancellationToken cancellation)
+    {
+        using HttpClient asking = NewHttpClient();
+        return GrpcPortIn(await ReadInfoAsync(asking, cancellation).ConfigureAwait(false));
+    }
+
+    private static int GrpcPortIn(JsonObject info) =>
+        (int?)info["network"]?["ports"]?["grpc"] ?? throw new HttpRequestException("it serves no gRPC");
 
     /// <summary>Opens the streams that the rate needs at the measured round trip. Half of the node's streams are left to others.</summary>
     private async Task<PublicChannel> BatchesAsync(
@@ -107,7 +117,8 @@ internal sealed class PublicEndpoint(
 
     private Uri UriOf(int port) => new UriBuilder(security is null ? Uri.UriSchemeHttp : Uri.UriSchemeHttps, http.Host, port).Uri;
 
-    private GrpcChannel Grpc(int port) =>
+    /// <summary>Makes a channel to the node's gRPC port. The caller disposes of it.</summary>
+    public GrpcChannel Grpc(int port) =>
         GrpcChannel.ForAddress(UriOf(port), new GrpcChannelOptions { HttpClient = Client(port), DisposeHttpClient = true });
 
     private HttpClient Client(int port)

@@ -1,4 +1,5 @@
 using Aurigraph.Experiment;
+using Aurigraph.Live.Load.Queries;
 using Aurigraph.Live.Network;
 using Aurigraph.Live.Nodes;
 using Aurigraph.Node.Operations;
@@ -8,7 +9,7 @@ using Aurigraph.Worlds.Clients.Operations;
 namespace Aurigraph.Live.Load.Clients;
 
 /// <summary>The clients of a load driver that react to what nodes do: closed loops, retries, failover, resending, submissions to the
-/// leader, and operations. They are the classes that a simulation runs, on a <see cref="ClientLoop"/>.</summary>
+/// leader, operations and queries. They are the classes that a simulation runs, on a <see cref="ClientLoop"/>.</summary>
 internal sealed class LiveClients : IAsyncDisposable
 {
     /// <summary>How often other threads get to see what the clients wait for.</summary>
@@ -38,8 +39,11 @@ internal sealed class LiveClients : IAsyncDisposable
             .Select(node => new ValidatorLink(node, LiveNode.EndPointOf(addresses.Peers(node)), options, clients, OnAnswer))];
     }
 
-    /// <summary>The transactions that clients hold, and 1 more if an operation is in progress.</summary>
+    /// <summary>The transactions that clients hold, and 1 more if an operation or a query is in progress.</summary>
     public long Waiting => Interlocked.Read(ref _waiting);
+
+    /// <summary>The clients that query balances; null if there are none.</summary>
+    public LiveQueries? Queries { get; init; }
 
     /// <summary>The clients of the key-value store; null if there are none. Read it after <see cref="Stop"/>.</summary>
     public OperationLoad? Operations { get; private set; }
@@ -54,18 +58,22 @@ internal sealed class LiveClients : IAsyncDisposable
     /// <summary>Starts the clients.</summary>
     /// <param name="start">Start of the load.</param>
     /// <param name="origins">All admitting nodes, in the order of their names.</param>
-    /// <param name="drivers">The connections for transactions; empty if they submit a plain load by themselves.</param>
+    /// <param name="drivers">The connections for transactions.</param>
+    /// <param name="isPlain">Whether they submit a plain load by themselves.</param>
     /// <param name="latenessMax">How late an open load may be sent.</param>
     public void Start(
-        VirtualTime start, IReadOnlyList<NodeId> origins, IReadOnlyDictionary<NodeId, OriginDriver> drivers, Duration latenessMax)
+        VirtualTime start, IReadOnlyList<NodeId> origins, IReadOnlyDictionary<NodeId, OriginDriver> drivers, bool isPlain,
+        Duration latenessMax)
     {
         var loop = new ClientLoop(start);
         VirtualTime end = VirtualTime.Zero + _experiment.LoadTime;
-        _origins = drivers.Count == 0 ? null : new DrivenOrigins(loop, drivers, _watches, latenessMax);
+        var network = new DrivenOrigins(loop, drivers, _watches, latenessMax);
+        _origins = isPlain || drivers.Count == 0 ? null : network;
         _loop = loop;
         loop.At(VirtualTime.Zero, () =>
         {
             _origins?.Start(_experiment, origins);
+            Queries?.Start(loop, network, origins);
             if (_experiment.Workload.Operations is { } operations)
             {
                 SeededGenerator draws = new SeededGenerator(_experiment.Seed).Derive("operations");
@@ -109,6 +117,8 @@ internal sealed class LiveClients : IAsyncDisposable
     {
         Stop();
         await _connections.ConfigureAwait(false);
+        if (Queries is not null)
+            await Queries.DisposeAsync().ConfigureAwait(false);
         _stop.Dispose();
     }
 
@@ -120,5 +130,9 @@ internal sealed class LiveClients : IAsyncDisposable
         loop.At(loop.Now + CountInterval, () => KeepCounting(loop));
     }
 
-    private void Count() => Interlocked.Exchange(ref _waiting, (_origins?.Load?.Held ?? 0) + (Operations is { IsQuiet: false } ? 1 : 0));
+    private void Count()
+    {
+        bool areQueriesLeft = Queries is { IsBusy: true } && _loop!.Now >= VirtualTime.Zero + _experiment.LoadTime;
+        Interlocked.Exchange(ref _waiting, (_origins?.Load?.Held ?? 0) + (Operations is { IsQuiet: false } || areQueriesLeft ? 1 : 0));
+    }
 }
