@@ -18,8 +18,8 @@ internal static class CostTableBuilder
     {
         KeyValues? crypto = root.GetOr(ScenarioKeys.Crypto, null);
         Complete(table, crypto?.GetOr(NodeKeys.Scheme, SignatureScheme.None) ?? SignatureScheme.None, context);
-        KeyValues? client = root.GetOr(ScenarioKeys.Workload, null)?.GetOr(WorkloadKeys.Client, null);
-        ClientCostBuilder.Complete(table, client, () => Base(table, DefaultBase, SignatureScheme.None, context, 0), context);
+        KeyValues? workload = root.GetOr(ScenarioKeys.Workload, null);
+        ClientCostBuilder.Complete(table, workload, () => Base(table, DefaultBase, SignatureScheme.None, context, 0), context);
     }
 
     /// <summary>Takes missing keys of a table from its base. If the table has a single cost for signature checks, it applies to the given
