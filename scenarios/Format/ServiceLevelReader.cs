@@ -7,13 +7,16 @@ namespace Aurigraph.Scenarios;
 public static class ServiceLevelReader
 {
     /// <summary>Metrics of the load itself. A service level cannot limit them.</summary>
-    private static readonly string[] Carried = ["offeredTps", "admittedTps", "committedTps", "submitted", "admitted", "final", "committed"];
+    private static readonly string[] Carried =
+    [
+        "offeredTps", "admittedTps", "committedTps", "submitted", "admitted", "final", "committed", "offeredPerSecond", "answeredPerSecond",
+    ];
 
     /// <summary>Metrics that rise when things go wrong, besides all times.</summary>
     private static readonly string[] Bad =
     [
         "rejected", "abandoned", "committedUnacknowledged", "inFlight", "lost", "notFinal", "elections", "electionsPerHour",
-        "leaderChanges", "notApplied", "memoryKills", "restarts", "failed",
+        "leaderChanges", "notApplied", "memoryKills", "restarts", "failed", "refused", "unanswered",
         "unknown", "memoryPeak", "cpuUtilisation", "egressUtilisation", "ingressUtilisation", "diskUtilisation", "utilisation",
     ];
 

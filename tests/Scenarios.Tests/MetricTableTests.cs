@@ -25,10 +25,11 @@ public sealed class MetricTableTests
         // The election rate may be named without choosing one of its figures.
         string[] table = [.. MetricTable.All.Where(m => m.Path != "consensus.electionsPerHour").Select(m => $"{m.Scope} {m.Path}")
             .Order(StringComparer.Ordinal)];
-        // Only finality has a number for unfinished transactions; elsewhere it marks a percentile as a lower bound.
+        // Only finality and queries have a number for what is unfinished; elsewhere it marks a percentile as a lower bound.
         string[] records = [.. Numbers(typeof(RunResult), MetricScope.Run, "")
             .Where(n => !n.EndsWith(".unfinished", StringComparison.Ordinal) && !n.EndsWith(".waitedMs", StringComparison.Ordinal))
-            .Append("Run finality.notFinal").Append("Run finality.waitedMax").Order(StringComparer.Ordinal)];
+            .Append("Run finality.notFinal").Append("Run finality.waitedMax")
+            .Append("Run queries.unanswered").Append("Run queries.answeredShare").Order(StringComparer.Ordinal)];
         Assert.Equal(records, table);
     }
 

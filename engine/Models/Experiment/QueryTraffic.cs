@@ -14,9 +14,12 @@ public sealed class QueryTraffic
     /// <summary>The most requests that wait for the ledger of a node. The node refuses further ones.</summary>
     public const int WaitingMax = 1_000;
 
-    /// <summary>A transaction that is sent alone takes two requests. Guess: a query allocates half as much as both, and costs the load
-    /// driver half as much.</summary>
-    private const double ShareOfTransaction = 0.5;
+    /// <summary>A transaction that is sent alone takes two requests. Guess: a query allocates half as much as both.</summary>
+    private const double AllocatedShare = 0.5;
+
+    /// <summary>What a request for accounts costs the load driver, relative to those two. Estimated from a live run for each
+    /// protocol.</summary>
+    private const double DrivingShare = 0.9;
 
     /// <summary>Estimated from the objects of a request and its answer.</summary>
     private const int AllocatedPerAccount = 100;
@@ -80,14 +83,14 @@ public sealed class QueryTraffic
     public double DrivingNs(double queries, Func<NodeCost, double, double> price)
     {
         double requests = IsPublic
-            ? price(_protocol.IsGrpc() ? NodeCost.DriverPerGrpc : NodeCost.DriverPerHttp, ShareOfTransaction * Requests(queries))
+            ? price(_protocol.IsGrpc() ? NodeCost.DriverPerGrpc : NodeCost.DriverPerHttp, DrivingShare * Requests(queries))
             : price(NodeCost.DriverPerBatch, Requests(queries));
         return price(NodeCost.DriverPerSubmission, 1) + requests + price(NodeCost.DriverPerQuery, queries) + TlsNs(queries, price);
     }
 
     /// <summary>The bytes that the node allocates.</summary>
     public double Allocated(double queries, Func<NodeCost, double, double> price) => (queries * AllocatedPerAccount) + (IsPublic
-        ? price(_protocol.IsGrpc() ? NodeCost.AllocationPerGrpc : NodeCost.AllocationPerHttp, ShareOfTransaction * Requests(queries))
+        ? price(_protocol.IsGrpc() ? NodeCost.AllocationPerGrpc : NodeCost.AllocationPerHttp, AllocatedShare * Requests(queries))
         : price(NodeCost.AllocationPerMessage, Requests(queries)));
 
     /// <summary>CPU time of the gateway, in nanoseconds.</summary>

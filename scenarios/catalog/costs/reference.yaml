@@ -91,13 +91,13 @@ driverPerHttp: { value: 93.3us, uncertainty: 0.35, source: "measured: fitted to 
 driverPerGrpc: { value: 155us, uncertainty: 0.29, source: "measured: fitted to live reference networks; version 0.3.0, on a machine that took 1.5 times as long" }
 driverPerGrpcBatch: { value: 0ns, uncertainty: 0.95, source: "measured: fitted to live reference networks; known only together with driverWakeUp; version 0.3.0, on a machine a third slower" }
 driverWakeUp: { value: 613us, uncertainty: 0.82, source: "measured: fitted to live reference networks; known only together with driverPerGrpcBatch; version 0.3.0" }
-queryPerAccount: { value: 200ns, uncertainty: 0.5, source: "guess: the order of magnitude" }
-queryPerFrame: { value: 30us, uncertainty: 0.5, source: "guess: the order of magnitude" }
-queryPerRequest: { value: 5us, uncertainty: 0.5, source: "guess: the order of magnitude" }
-httpPerQuery: { value: 60us, uncertainty: 0.5, source: "guess: the order of magnitude" }
-grpcPerQuery: { value: 80us, uncertainty: 0.5, source: "guess: the order of magnitude" }
-grpcPerAccount: { value: 150ns, uncertainty: 0.5, source: "guess: the order of magnitude" }
-driverPerQuery: { value: 100ns, uncertainty: 0.5, source: "guess: the order of magnitude" }
+queryPerAccount: { value: 260ns, uncertainty: 0.5, source: "measured: CPU time of threads in single short live runs with and without queries; the uncertainty is a guess" }
+queryPerFrame: { value: 30us, uncertainty: 0.5, source: "measured: CPU time of threads in single short live runs with and without queries; the uncertainty is a guess" }
+queryPerRequest: { value: 5us, uncertainty: 0.95, source: "measured: CPU time of threads in single short live runs with and without queries; the uncertainty is a guess" }
+httpPerQuery: { value: 97us, uncertainty: 0.5, source: "measured: CPU time of threads in single short live runs with and without queries; the uncertainty is a guess" }
+grpcPerQuery: { value: 152us, uncertainty: 0.5, source: "measured: CPU time of threads in single short live runs with and without queries; the uncertainty is a guess" }
+grpcPerAccount: { value: 420ns, uncertainty: 0.95, source: "measured: CPU time of threads in single short live runs with and without queries; the uncertainty is a guess" }
+driverPerQuery: { value: 100ns, uncertainty: 0.95, source: "measured: CPU time of threads in single short live runs with and without queries; the uncertainty is a guess" }
 hostPerRead: 0ns  # guess: a server does not emulate its disk on the cores of its containers
 hostPerWrittenByte: 0ns
 memoryPerProcess: { value: 52.1MB, uncertainty: 0.06, source: "measured: fitted to the peak memory of 41 containers of live runs" }

@@ -51,6 +51,7 @@ public sealed class FigureReferenceTests
             string unit = metric.Unit switch
             {
                 MetricUnit.Milliseconds => "ms",
+                MetricUnit.Rate when metric.Path.StartsWith("queries.", StringComparison.Ordinal) => "queries/s",
                 MetricUnit.Rate => "TPS",
                 MetricUnit.Bytes => "bytes",
                 MetricUnit.BytesPerSecond => "bytes/s",

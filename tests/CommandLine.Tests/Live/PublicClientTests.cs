@@ -64,6 +64,29 @@ public sealed class PublicClientTests
     }
 
     [Theory]
+    [InlineData("driver", "disk")]
+    [InlineData("http", "memory")]
+    [InlineData("grpc", "disk")]
+    [InlineData("grpc-batch", "memory")]
+    public async Task The_driver_gets_an_answer_to_every_query_in_each_protocol(string protocol, string state)
+    {
+        using var folder = ScenarioFolder.With("alone.yaml", Alone);
+        await using var nodes = RunningNodes.Of(folder["alone.yaml"], 1,
+            [$"workload.client.protocol={protocol}", $"storage.state={state}", "workload.queries.perTransaction=0.5"]);
+        await nodes.StartAsync(Only);
+        await nodes.UntilReadyAsync(Only);
+        await using LoadDriver driver = Driver(nodes, nodes.Experiment);
+
+        await driver.ConnectAsync(CancellationToken.None);
+        driver.Start(MonotonicClock.Instance.Now);
+        await Task.Run(driver.Finish);
+        await nodes.UntilAsync(() => Task.FromResult(driver.Open == 0), "all queries have ended");
+
+        Assert.InRange(driver.Figures().Queries!.Due, 110, 190);
+        Assert.Equal(1, driver.Figures().Queries!.AnsweredShare);
+    }
+
+    [Theory]
     [InlineData("{state: memory, checkpointInterval: 5s, nonces: ordered}", "nonce-used applied", "nonce-used other", 999_910, "2")]
     [InlineData("{state: disk, cache: 16MB, writeBuffer: 8MB}", "repeated applied", "applied", 999_905, null)]
     public async Task A_client_learns_what_was_paid_and_what_is_left(string storage, string retry, string other, long left, string? nonce)

@@ -338,6 +338,37 @@ public sealed class GrpcEndpointTests : IAsyncLifetime, IDisposable
             + "Stop the process that uses it, or give another port in `live.grpcPort`.", refused.Message);
     }
 
+    [Fact]
+    public async Task Accounts_come_in_the_order_of_the_request_and_need_no_token()
+    {
+        _view.Accounts = new(
+            (accounts, answer) => answer([.. accounts.Select(a => new AccountReading(10 * a, a == 7 ? 3UL : null, new LogIndex(19)))]),
+            () => null);
+        await StartAsync(new EndpointSettings { Token = Token });
+
+        AccountsReply reply = await Calls.GetAccountsAsync(new AccountsRequest { Addresses = { 9, 7, 9 } });
+
+        Assert.Equal([(90L, false), (70L, true), (90L, false)], reply.Accounts.Select(a => (a.Balance, a.HasLastNonce)));
+        Assert.Equal(19UL, reply.LastApplied);
+    }
+
+    [Theory]
+    [InlineData(0, 7, StatusCode.InvalidArgument, "1 to 1000")]
+    [InlineData(1_001, 7, StatusCode.InvalidArgument, "1 to 1000")]
+    [InlineData(1, 1_000, StatusCode.NotFound, "from 0 to 999")]
+    [InlineData(1, 7, StatusCode.Unavailable, "too many requests wait")]
+    public async Task A_wrong_call_for_accounts_and_one_too_many_are_refused(int count, ulong address, StatusCode code, string words)
+    {
+        _view.Accounts = new((_, _) => { }, () => null);
+        Assert.All(Enumerable.Range(0, 1_000), _ => Assert.Null(_view.Accounts.Ask([1], _ => { })));
+        await StartAsync();
+
+        AccountsRequest request = new() { Addresses = { Enumerable.Repeat(address, count) } };
+        RpcException refused = await FailsAsync(code, Calls.GetAccountsAsync(request).ResponseAsync);
+
+        Assert.Contains(words, refused.Status.Detail, StringComparison.Ordinal);
+    }
+
     private static TransactionStatus Status(string id, string status, ReadOnlyMemory<byte> bytes) =>
         new(id, status, FakeNodeView.Admission, null, bytes);
 
