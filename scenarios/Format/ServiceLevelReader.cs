@@ -84,7 +84,7 @@ public static class ServiceLevelReader
 
     private static bool IsOfLoad(Threshold condition) =>
         MetricTable.Find(condition.Metric)!.Metric is { Scope: MetricScope.Run } metric
-            && metric.Path.StartsWith("throughput.", StringComparison.Ordinal) && Carried.Contains(metric.Name);
+            && metric.Path.Split('.')[0] is "throughput" or "queries" or "kinds" && Carried.Contains(metric.Name);
 
     private static bool IsBad(Metric metric) =>
         metric.Unit == MetricUnit.Milliseconds || Bad.Contains(metric.Name)

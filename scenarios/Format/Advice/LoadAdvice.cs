@@ -89,7 +89,7 @@ internal static class LoadAdvice
         IReadOnlyList<Ceiling> below =
             CeilingLadder.Below(experiment, peak, Resources.Apply, Resources.StoreReads, Resources.DiskBandwidth);
         string offered = $"the highest offered rate is {Number(peak)}.";
-        if (below.FirstOrDefault(c => c.Resource != Resources.DiskBandwidth) is { } apply)
+        if (below.FirstOrDefault(c => c.Resource != Resources.DiskBandwidth && c.BoundsCommits) is { } apply)
         {
             (Container slowest, StoreModel slow) = experiment.Deployment.Containers.Where(c => c.Role == NodeRole.Validator)
                 .Select(c => (c, Store: StoreModel.Of(experiment, c))).MaxBy(s => s.Store.ApplySecondsPerTransaction);

@@ -24,7 +24,7 @@ public static class Relaxation
         return resource switch
         {
             Resources.VerificationCpu => experiment with { Costs = costs with { VerifySignatureNs = costs.VerifySignatureNs / factor } },
-            Resources.Apply => WithFasterExecution(experiment, factor),
+            Resources.Apply => WithFasterExecution(experiment with { Costs = FasterQueries(costs, factor) }, factor),
             Resources.StoreMerging => experiment with { Costs =
                 Cheaper(costs, factor, NodeCost.FlushPerByte) with { StoreMergePerByteNs = costs.StoreMergePerByteNs / factor } },
             Resources.SerialSection => experiment with { Costs = costs
@@ -126,8 +126,8 @@ public static class Relaxation
     };
 
     private static CostTable FasterLoop(CostTable costs, double factor) =>
-        Cheaper(costs, factor, NodeCost.Submission, NodeCost.BatchConstant, NodeCost.EntryConstant, NodeCost.Collection,
-            NodeCost.LookUpPerAccount, NodeCost.CheckpointCopyPerByte, NodeCost.StatusPerTransaction) with
+        Cheaper(FasterQueries(costs, factor), factor, NodeCost.Submission, NodeCost.BatchConstant, NodeCost.EntryConstant,
+            NodeCost.Collection, NodeCost.LookUpPerAccount, NodeCost.CheckpointCopyPerByte, NodeCost.StatusPerTransaction) with
         {
             MessageConstantNs = costs.MessageConstantNs / factor,
             MessagePerByteNs = costs.MessagePerByteNs / factor,
@@ -144,6 +144,9 @@ public static class Relaxation
         Costs = experiment.Costs with { ApplyPerTransactionNs = experiment.Costs.ApplyPerTransactionNs / factor },
         Workload = experiment.Workload with { Mix = experiment.Workload.Mix?.OnCoresOfSpeed(factor) },
     };
+
+    private static CostTable FasterQueries(CostTable costs, double factor) =>
+        Cheaper(costs, factor, NodeCost.QueryPerAccount, NodeCost.QueryPerFrame, NodeCost.QueryPerRequest);
 
     private static CostTable Cheaper(CostTable costs, double factor, params NodeCost[] which) =>
         costs with { Node = which.Aggregate(costs.Node, (node, cost) => node.With(cost, node.Of(cost) / factor)) };
