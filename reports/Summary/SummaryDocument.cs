@@ -132,6 +132,11 @@ public static class SummaryDocument
 
     private static JsonObject WithWorkload(JsonObject document, RunResult result)
     {
+        if (result.Kinds.Count > 0)
+        {
+            document.Insert(document.IndexOf("thresholds"), "kinds",
+                new JsonObject(result.Kinds.Select(kind => KeyValuePair.Create<string, JsonNode?>(kind.Name, Of(kind)))));
+        }
         if (result.Queries is { } queries)
             document.Insert(document.IndexOf("thresholds"), "queries", QueryDocument.Of(queries));
         return document;
@@ -190,6 +195,13 @@ public static class SummaryDocument
         ["high"] = Number(figure.High),
         ["measured"] = Number(figure.Measured),
         ["errorPercent"] = Number(figure.ErrorPercent),
+    };
+
+    private static JsonObject Of(KindFigures kind) => new()
+    {
+        ["share"] = kind.Share,
+        ["committedTps"] = Number(kind.CommittedTps),
+        ["finality"] = Finality(kind.Finality),
     };
 
     private static JsonObject Of(OperationFigures operations) => new()

@@ -36,7 +36,7 @@ internal static class ConsoleSummary
     /// threshold is always shown.</summary>
     public static IEnumerable<Block> Of(RunResult result, ExperimentDefinition experiment, RunReportOptions options, int linesMax)
     {
-        List<Fact> facts = [.. Figures(result), .. Advice(result, options), .. Checks(result, options.HasDetails)];
+        List<Fact> facts = [.. Figures(result, options.HasDetails), .. Advice(result, options), .. Checks(result, options.HasDetails)];
         List<Fact> closing = [.. options.HasDetails ? Details(result, experiment, options) : [], .. Closing(result, options)];
         Warning[] warnings = [.. result.Warnings.Where(w => options.HasDetails || result.Diagnosis is null || !Symptoms.Contains(w.Code))];
         int room = linesMax - facts.Count - closing.Count;
@@ -51,10 +51,12 @@ internal static class ConsoleSummary
             [.. facts, .. Warnings(warnings, options.HasDetails ? int.MaxValue : Math.Clamp(room, 1, WarningsMax)), .. closing]);
     }
 
-    private static IEnumerable<Fact> Figures(RunResult result)
+    private static IEnumerable<Fact> Figures(RunResult result, bool hasDetails)
     {
         yield return new Fact("throughput", Committed(result.Throughput));
         yield return new Fact("finality", Finality(result));
+        foreach (Fact kind in result.Kinds.Count > 0 ? KindWords.Facts(result.Kinds, hasDetails) : [])
+            yield return kind;
         if (result.Queries is { } queries)
             yield return new Fact("queries", QueryWords.Line(queries));
         if (Findings.Worst(result) is { } fullest)

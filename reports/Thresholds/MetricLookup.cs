@@ -14,13 +14,17 @@ internal static class MetricLookup
     {
         if (MetricTable.Find(name) is not { } metric)
             return MetricValue.Unknown(MetricTable.Fault(name) + ".");
+        if (KindMetrics.UnknownKind(name, [.. (summary["kinds"] as JsonObject ?? []).Select(kind => kind.Key)]) is { } unknown)
+            return MetricValue.Unknown(unknown + ".");
         return metric.Aggregate is { } aggregate ? OverItems(summary, name, metric, aggregate) : At(summary, metric.Metric.Path);
     }
 
     /// <summary>Returns the number at a path; without a number if the document does not have it.</summary>
     public static MetricValue At(JsonObject document, string path)
     {
-        string[] names = path.Split('.');
+        // The name of a kind may contain full stops.
+        string[] names = KindMetrics.KindOf(path) is { } kind
+            ? ["kinds", kind, .. path[(KindMetrics.Prefix.Length + kind.Length + 1)..].Split('.')] : path.Split('.');
         JsonObject? parent = document;
         foreach (string name in names[..^1])
             parent = parent?[name] as JsonObject;

@@ -65,6 +65,7 @@ internal sealed record ResolvedScenario(KeyValues Root, ExperimentDefinition Ful
         ApplicationChecks.Limits(root, experiment, context);
         MixChecks.Run(root, experiment, context);
         DetailChecks.Run(root, experiment, context);
+        KindThresholdChecks.Run(root, experiment, context);
         return context.Errors.Count > 0 ? null : new ResolvedScenario(root, experiment);
     }
 }

@@ -8,10 +8,10 @@ namespace Aurigraph.Scenarios.Tests;
 public sealed class MetricTableTests
 {
     // Excluded: inputs, values that only show whether a run had settled, the comparison of a live run with its projection, and the clocks
-    // of its hosts.
+    // of its hosts. The metrics of kinds have no fixed names.
     private static readonly string[] NotMeasured =
         ["seed", "slowdown", "operations.clients", "steadiness", "projectedBottleneck", "projectionBasis", "delays",
-            "modelIntervals", "cluster"];
+            "modelIntervals", "cluster", "kinds"];
 
     // Series are written to separate files.
     private static readonly Type[] Series = [typeof(TimelineRow), typeof(PercentilePoint), typeof(ElectionRow), typeof(LeaderSpan),

@@ -103,6 +103,9 @@ public sealed record RunResult
     /// <summary>What became of the queries of balances; null if the load has none.</summary>
     public QueryFigures? Queries { get; init; }
 
+    /// <summary>The figures of each kind of transaction, in the order of the mix; empty if the load has no mix.</summary>
+    public IReadOnlyList<KindFigures> Kinds { get; init; } = [];
+
     /// <summary>What a simulation projected for a live run; empty without a projection.</summary>
     public IReadOnlyList<ProjectedFigure> Projection { get; init; } = [];
 

@@ -31,7 +31,7 @@ public static class MetricTable
     {
         if (FindAggregate(text) is { } aggregate)
             return aggregate;
-        Metric? found = All.FirstOrDefault(m => m.Scope == MetricScope.Run && m.Path == text) ?? Rejections(text);
+        Metric? found = All.FirstOrDefault(m => m.Scope == MetricScope.Run && m.Path == text) ?? Rejections(text) ?? KindMetrics.Find(text);
         if (found is null && EndingWith(text) is [{ } only])
             found = only;
         return found is null ? null : new MetricReference(found, null, null);
@@ -55,6 +55,8 @@ public static class MetricTable
     /// <summary>Says what is wrong with a name that <see cref="Find"/> does not know, without a full stop.</summary>
     public static string Fault(string text)
     {
+        if (text.StartsWith(KindMetrics.Prefix, StringComparison.Ordinal) || text.StartsWith("mix.", StringComparison.Ordinal))
+            return "the metrics of a kind are `kinds.NAME.committedTps` and its finality, such as `kinds.NAME.finality.p95`";
         IReadOnlyList<Metric> several = EndingWith(text);
         if (several.Count > 1)
             return $"`{text}` matches several metrics: {NearestName.List(several.Select(m => m.Path))}; write one of them";

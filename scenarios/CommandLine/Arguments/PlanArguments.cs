@@ -3,6 +3,7 @@ using System.Globalization;
 using Aurigraph.Capacity.Hardware;
 using Aurigraph.Capacity.Planning;
 using Aurigraph.CommandLine.Output;
+using Aurigraph.Experiment;
 using Aurigraph.Runs;
 using Aurigraph.Studies.Planning;
 using Aurigraph.Units;
@@ -125,6 +126,7 @@ internal sealed class PlanArguments
         string text = reading.Text(_target) ?? TargetReading.StatedIn(scenario.Experiment);
         PlanTarget? target = TargetReading.Read(text, out IReadOnlyList<string> ofTarget);
         errors.AddRange(ofTarget);
+        errors.AddRange(KindMetrics.UnknownKinds(target?.Conditions ?? [], scenario.Experiment.Workload));
         PlanRules rules = Rules(parsed, reading, errors);
         errors.AddRange(FixedKeyReading.Errors(rules.Fixed, scenario));
         if (errors.Count == 0)

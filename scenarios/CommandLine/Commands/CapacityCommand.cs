@@ -66,6 +66,11 @@ internal static class CapacityCommand
     private static int Run(
         StudyRequest order, IReadOnlyList<LoadedScenario> scenarios, JobPlace place, CapacityOutput wanted, HistoryRecorder history)
     {
+        foreach (ExperimentDefinition experiment in scenarios.Select(scenario => scenario.Experiment))
+        {
+            if (KindMetrics.UnknownKinds(order.Settings.Conditions, experiment.Workload).FirstOrDefault() is { } unknown)
+                return Terminal.Refuse($"aurigraph-sim: --slo: in {experiment.Name}, {unknown}.");
+        }
         string folder = wanted.Folder;
         try
         {

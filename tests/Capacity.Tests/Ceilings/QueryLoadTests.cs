@@ -128,7 +128,7 @@ public sealed class QueryLoadTests
 
     [Theory]
     [InlineData("workload.reads=70%", "`workload.queries.perTransaction` to 2.33")]
-    [InlineData("workload.arrival={closed: {clients: 5}}", "use `arrival: poisson`")]
+    [InlineData("workload.arrival={closed: {clients: 5, think: 1ms, timeout: 1s}}", "use `arrival: poisson`")]
     public void A_load_that_cannot_be_read_names_the_remedy(string change, string remedy) =>
         Assert.Contains(remedy, Assert.Single(Read(change).Errors).Message, StringComparison.Ordinal);
 

@@ -24,6 +24,7 @@ internal static class WholeResults
             FailedCheck = "projected memory is off by 20 %",
             FinalityCorrected = SampleResult.Result.Finality,
             Operations = SampleResult.Operations,
+            Kinds = [new("swap", 1, 2, SampleResult.Result.Finality)],
             Queries = new(2, 2, 0, SampleResult.Result.Finality, SampleResult.Result.Finality),
             Projection = Projection,
             ProjectionStages = [new("disk", 2, 1, 3, 2)],

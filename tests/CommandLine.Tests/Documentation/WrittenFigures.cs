@@ -18,6 +18,7 @@ internal static class WrittenFigures
     {
         JsonObject fields => fields.SelectMany(f => Paths(f.Value, $"{path}.{f.Key}".TrimStart('.'))),
         JsonArray items => items.DefaultIfEmpty().SelectMany(i => Paths(i, path + "[]")).Distinct(),
+        _ when path.Split('.', 3) is ["kinds", _, var figure] => [$"kinds.KIND.{figure}"],
         _ => [path.StartsWith(MetricTable.RejectionPrefix, StringComparison.Ordinal) ? MetricTable.RejectionPrefix + "REASON" : path],
     };
 

@@ -40,6 +40,21 @@ public sealed class LiveClientTests
         Assert.Equal(JsonValueKind.Number, summary.GetProperty("throughput").GetProperty("goodputTps").ValueKind);
     }
 
+    [Fact]
+    public async Task The_journals_give_the_figures_of_each_kind_and_of_the_queries()
+    {
+        JsonElement summary = await RunAsync("workload.queries.perTransaction=5", "workload.arrival=constant",
+            "workload.mix=[{ name: swap, share: 25%, size: 600B }, { name: transfer, share: 75% }]");
+
+        long Count(params string[] path) => path.Aggregate(summary, (group, name) => group.GetProperty(name)).GetInt64();
+        long answered = Count("queries", "latency", "count"), swaps = Count("kinds", "swap", "finality", "count");
+        Assert.InRange(swaps, 150, 250);
+        Assert.Equal(Count("finality", "count"), swaps + Count("kinds", "transfer", "finality", "count"));
+        Assert.InRange(answered + Count("queries", "refused") + Count("queries", "unanswered"), 3_999, 4_001);
+        Assert.NotEqual(0, answered);
+        Assert.Equal(answered, Count("queries", "staleness", "count"));
+    }
+
     private static async Task<JsonElement> RunAsync(params string[] settings)
     {
         using var folder = ScenarioFolder.With("live.yaml", LiveScenario.Text);

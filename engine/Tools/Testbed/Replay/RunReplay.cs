@@ -47,6 +47,7 @@ internal sealed class RunReplay
             experiment.Consensus.Heartbeat)
         {
             Log = log,
+            Mix = experiment.Workload.Mix,
             AppendDelay = experiment.Consensus.AppendDelay,
             Standstills = { BatchDelay = experiment.Batching.MaxDelay },
         };

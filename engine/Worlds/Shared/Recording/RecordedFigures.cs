@@ -27,6 +27,7 @@ public sealed class RecordedFigures(Recorder recorder)
             Throughput = world.Throughput,
             Finality = finality.ToDistribution(),
             Intervals = Intervals(),
+            Kinds = recorder.Kinds?.Figures(recorder.Transactions.Unfinished(end), end) ?? [],
             Queries = experiment.Workload.QueriesPerTransaction > 0 ? recorder.Queries.Figures(end) : null,
             Phases = Phases(),
             Delays = new DelayFigures(recorder.LogWrites.MeanMs, recorder.Transactions.WithoutTimers.ToDistribution().P50),

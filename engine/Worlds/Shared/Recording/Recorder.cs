@@ -1,3 +1,4 @@
+using Aurigraph.Applications.Mixes;
 using Aurigraph.Checkers;
 using Aurigraph.Measurement;
 using Aurigraph.Node.Events;
@@ -31,6 +32,12 @@ public sealed class Recorder(IClock clock, RunWindow window, VotingConfiguration
 
     /// <summary>Records queries of balances.</summary>
     public QueryRecorder Queries => field ??= new QueryRecorder(window, Commits);
+
+    /// <summary>The kinds of transactions to tell apart; null for none.</summary>
+    public TransactionMix? Mix { get; init; }
+
+    /// <summary>Records each kind of transaction; null without a <see cref="Mix"/>.</summary>
+    public KindRecorder? Kinds => Mix is null ? null : field ??= new KindRecorder(window, Mix);
 
     /// <summary>Records standstills.</summary>
     public StandstillRecorder Standstills { get; } = new(heartbeat);
@@ -170,12 +177,8 @@ public sealed class Recorder(IClock clock, RunWindow window, VotingConfiguration
                 Batches.OnClosed(closed.Batch, closed.Cause, now);
                 Standstills.OnUnbatchedWork(now);
                 break;
-            case BatchFinal { Batch: var batch } final:
-                _tail.MayStandStill();
-                Transactions.OnFinal(final.Node, batch, final.Stamp, now);
-                Commits.OnFinal(batch);
-                Acknowledgements.OnFinal(batch.Reference!);
-                Clients?.OnFinal(final.Node, batch.Groups);
+            case BatchFinal final:
+                OnFinal(final, now);
                 break;
             case Proposed proposed:
                 Commits.OnProposed(proposed.Index, now);
@@ -222,6 +225,16 @@ public sealed class Recorder(IClock clock, RunWindow window, VotingConfiguration
                 RecordLog(nodeEvent, now);
                 break;
         }
+    }
+
+    private void OnFinal(BatchFinal final, VirtualTime now)
+    {
+        _tail.MayStandStill();
+        Transactions.OnFinal(final.Node, final.Batch, final.Stamp, now);
+        Kinds?.OnFinal(final.Batch.Groups, now);
+        Commits.OnFinal(final.Batch);
+        Acknowledgements.OnFinal(final.Batch.Reference!);
+        Clients?.OnFinal(final.Node, final.Batch.Groups);
     }
 
     private void RecordLog(NodeEvent nodeEvent, VirtualTime now)

@@ -80,7 +80,12 @@ public sealed class TransactionRecorder(RunWindow window, StandstillRecorder sta
     /// <summary>Finality of all transactions that were due in the measurement window and not rejected. Unfinished ones count with the time
     /// they have waited so far.</summary>
     /// <param name="end">The end of the run.</param>
-    public CensoredLatencies Finality(VirtualTime end) => new(Steadiness.Whole(), _outstanding.Within(window.Start, window.End, end));
+    public CensoredLatencies Finality(VirtualTime end) => new(Steadiness.Whole(), Unfinished(end));
+
+    /// <summary>The transactions that were due in the measurement window and are neither final nor rejected, the longest wait
+    /// first.</summary>
+    /// <param name="end">The end of the run.</param>
+    public IReadOnlyList<Waiting> Unfinished(VirtualTime end) => _outstanding.Within(window.Start, window.End, end);
 
     /// <summary>Finality corrected for coordinated omission, as if no client had delayed its next transaction to wait for an answer. Null
     /// if the load has no such clients, or if nothing became final.</summary>

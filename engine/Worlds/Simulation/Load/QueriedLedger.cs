@@ -1,5 +1,4 @@
 using Aurigraph.Experiment;
-using Aurigraph.Experiment.Settings;
 using Aurigraph.Simulation.Cores;
 using Aurigraph.Simulation.Ledgers;
 using Aurigraph.Simulation.Storage;

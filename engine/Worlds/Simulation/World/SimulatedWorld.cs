@@ -52,6 +52,7 @@ internal sealed class SimulatedWorld : IDisposable
             experiment.Consensus.Heartbeat)
         {
             Log = log,
+            Mix = experiment.Workload.Mix,
             AppendDelay = experiment.Consensus.AppendDelay,
             Standstills = { BatchDelay = experiment.Batching.MaxDelay },
         };

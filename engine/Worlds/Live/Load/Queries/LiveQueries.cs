@@ -1,5 +1,4 @@
 using Aurigraph.Experiment;
-using Aurigraph.Experiment.Settings;
 using Aurigraph.Live.Load.Clients;
 using Aurigraph.Live.Time;
 using Aurigraph.Measurement;
