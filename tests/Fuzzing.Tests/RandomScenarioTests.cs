@@ -14,6 +14,17 @@ public sealed class RandomScenarioTests
         Assert.Equal([], RandomScenario.Read(102_868).Errors.Select(e => e.ToString()));
 
     [Fact]
+    [Trait("Category", "slow")]
+    public void A_few_seeds_have_queries_and_pass()
+    {
+        ScenarioReading[] querying = [.. Enumerable.Range(1, 400).Select(seed => RandomScenario.Read((ulong)seed))
+            .Where(reading => reading.Experiment!.Workload.QueriesPerTransaction > 0)];
+
+        Assert.InRange(querying.Length, 8, 40);
+        Assert.All(querying, reading => Assert.Null(SeedRun.Execute(reading.Experiment!.Seed, reading, CancellationToken.None).Finding));
+    }
+
+    [Fact]
     public void Drawn_faults_are_written_out() => Assert.All(DrawnSeeds.Simulated.Take(100), reading =>
     {
         Assert.DoesNotContain("chaos", reading.OwnYaml, StringComparison.Ordinal);

@@ -26,6 +26,8 @@ internal static class LimitCause
     {
         string named = $"The limit is {LoadWords.List([.. limit.Resources.Select(Phrase)])}.";
         LimitingResource first = limit.Resources[0];
+        if (scenario.Experiment.Workload.QueriesPerTransaction > 0 && first.Resource == Resources.AdmissionCpu)
+            named += " That includes the time for answering queries.";
         if (first.Resource is Resources.DiskBandwidth or Resources.StreamDisk)
             return $"{named} {DiskCause.Of(scenario.Experiment, first.Where)}".TrimEnd();
         return scenario.Gains is [var most, ..] && most.Gain > 0

@@ -112,6 +112,18 @@ public class CalibrationTests
     }
 
     [Fact]
+    [Trait("Category", "slow")]
+    public void The_networks_with_queries_find_the_cost_of_a_queried_account()
+    {
+        CostTable usual = Read("bulk-queries").Costs, truth = usual with { Node = usual.Node.With(NodeCost.QueryPerAccount, 500) };
+        ReferenceRun[] runs = [Measured(Read("queries"), truth), Measured(Read("grpc-queries"), truth), Measured(Read("alone"), truth)];
+
+        NodeCosts fitted = ReferenceCosts.Of(runs, usual, CancellationToken.None).Table.Node;
+
+        Assert.InRange(fitted.Of(NodeCost.QueryPerAccount), 400, 600);
+    }
+
+    [Fact]
     public void What_other_threads_take_is_not_charged_to_the_writers()
     {
         CostTable truth = Read("large").Costs;
