@@ -137,6 +137,7 @@ public static class OrderWords
             _ => $"archives outgrow the plan after {NumberFormat.Span(design.Bill.Horizon.Seconds)} (see storage.retention)",
         };
         return $"{NumberFormat.Short(e.Workload.Accounts.Count)} accounts, transactions of {e.Workload.MeanSize}, "
+            + $"{WorkloadWords.Contracts(e.Workload)}, {WorkloadWords.Queries(e.Workload)}, "
             + $"{(e.Crypto.Scheme == SignatureScheme.None ? "no signatures" : $"{Scheme(e.Crypto.Scheme)} {checker}")}; {archives}";
     }
 

@@ -24,7 +24,8 @@ internal sealed class ApiSurface
         {
             entries.AddRange(surface.Entries(type).Select(entry => $"{type.FullName}: {entry}"));
             // Users match on the subclasses of what they are given. They are never given an application: they bring their own.
-            foreach (Type kind in shipped.Where(t => type != typeof(IApplication) && type.IsAssignableFrom(t)).Concat(type.GetNestedTypes()))
+            foreach (Type kind in shipped.Where(t => type != typeof(IApplication) && type.IsAssignableFrom(t))
+                .Concat(type.GetNestedTypes()))
                 surface.Reach(kind);
         }
         return entries;

@@ -28,7 +28,8 @@ public sealed class OwnApplicationTests : IDisposable
 
     [Fact]
     public void A_use_of_the_clock_fails_the_test() => Assert.Contains(
-        "Clocked.Execute uses DateTime.UtcNow", Assert.Throws<XunitException>(() => Small.Run(new Clocked())).Message, StringComparison.Ordinal);
+        "Clocked.Execute uses DateTime.UtcNow", Assert.Throws<XunitException>(() => Small.Run(new Clocked())).Message,
+            StringComparison.Ordinal);
 
     [Fact]
     public void A_scenario_that_does_not_select_the_application_fails_the_test() => Assert.Contains("add `application: counters`",

@@ -2,7 +2,8 @@ using System.Reflection;
 
 namespace Aurigraph.Sim.Testing.Tests;
 
-/// <summary>Compares a package with the list of its promised members. <c>AURIGRAPH_APPROVE=1</c> adds entries, and never removes one.</summary>
+/// <summary>Compares a package with the list of its promised members. <c>AURIGRAPH_APPROVE=1</c> adds entries, and never
+/// removes one.</summary>
 internal static class PinnedApi
 {
     public static void Check(Assembly package, string list)

@@ -45,7 +45,8 @@ public sealed class NodeSettingsBuilder
 
     /// <summary>Returns the largest frames of an experiment.</summary>
     public static FrameLimits FramesOf(ExperimentDefinition experiment) => FrameLimits.Of(
-        experiment.Network.PeerBuffer, experiment.Batching.MaxBytes, new ByteCount(experiment.LargestTransactionBytes), experiment.Consensus);
+        experiment.Network.PeerBuffer, experiment.Batching.MaxBytes, new ByteCount(experiment.LargestTransactionBytes),
+        experiment.Consensus);
 
     /// <summary>Returns the settings of the node with this index, from 0, in a container.</summary>
     public NodeSettings Build(Container container, int index) => Build(container, index, WholeCheckpoint.Of(_experiment, container));

@@ -3,6 +3,7 @@ using Aurigraph.Capacity.Study;
 using Aurigraph.Experiment;
 using Aurigraph.Reports.Capacity.Wording;
 using Aurigraph.Reports.Planning;
+using Aurigraph.Reports.Text;
 using Aurigraph.Units;
 
 namespace Aurigraph.Reports.Capacity.Decision;
@@ -46,7 +47,7 @@ internal static class Certainty
         [
             $"{NumberFormat.Short(load.Accounts.Count)} accounts", $"transactions of {NumberFormat.Bytes(load.MeanSize.Bytes)}",
             scenario.Crypto.Scheme == SignatureScheme.None ? "no signatures" : $"{OrderWords.Scheme(scenario.Crypto.Scheme)} signatures",
-            "no queries",
+            WorkloadWords.Contracts(load), WorkloadWords.Queries(load),
         ];
         string clients = scenario.Costs is not { Node.IsStated: true, Software: null } ? ""
             : load.Protocol == ClientProtocol.Driver ? " Clients use a cheap test protocol; HTTP and gRPC take more CPU time."

@@ -48,7 +48,8 @@ public sealed class SmallBankTests : IDisposable
     {
         CommandOutcome outcome = (await RunAsync(new ClosingBank(), command)).Exits(2);
 
-        Assert.Contains("ClosingBank.IsOpen, which ClosingBank.Execute reaches, uses DateTime.UtcNow", outcome.Error, StringComparison.Ordinal);
+        Assert.Contains("ClosingBank.IsOpen, which ClosingBank.Execute reaches, uses DateTime.UtcNow", outcome.Error,
+            StringComparison.Ordinal);
         Assert.Equal(["bank.yaml"], _folder.Entries);
     }
 
@@ -66,7 +67,8 @@ public sealed class SmallBankTests : IDisposable
         Assert.True(CostTableFile.TryRead(_folder["costs.yaml"], out CostTableContent? table, out _));
         Assert.Equal(bank.Kinds, table.Application!.Kinds.Select(kind => kind.Name));
         Assert.Equal("amalgamate", table.Application.Kinds.MaxBy(kind => kind.CpuNs)!.Name);
-        Assert.DoesNotContain(Guess, (await RunAsync(bank, "run bank.yaml --set costs=costs.yaml")).Exits(0).Output, StringComparison.Ordinal);
+        Assert.DoesNotContain(Guess, (await RunAsync(bank, "run bank.yaml --set costs=costs.yaml")).Exits(0).Output,
+            StringComparison.Ordinal);
     }
 
     [Fact]

@@ -1,4 +1,6 @@
 using System.Text.Json.Nodes;
+using Aurigraph.CommandLine.Tests.Running;
+using Aurigraph.Runs.Tests;
 
 namespace Aurigraph.CommandLine.Tests.Live;
 

@@ -13,5 +13,6 @@ public sealed class PinnedLibraryTests
     [Fact]
     public void The_package_promises_five_types() => Assert.Equal(
         ["AccountValues", "AurigraphSim", "IApplication", "Transaction", "TransactionDraft"],
-        ApiSurface.Of(typeof(AurigraphSim).Assembly).Select(entry => entry.Split(':')[0].Split('.')[^1]).Distinct().Order(StringComparer.Ordinal));
+        ApiSurface.Of(typeof(AurigraphSim).Assembly).Select(entry => entry.Split(':')[0].Split('.')[^1]).Distinct()
+            .Order(StringComparer.Ordinal));
 }

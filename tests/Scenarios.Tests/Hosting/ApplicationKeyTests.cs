@@ -8,7 +8,8 @@ namespace Aurigraph.Scenarios.Tests.Hosting;
 public sealed class ApplicationKeyTests
 {
     private const string Text = "application: counters\n" + ScenarioFolder.Small;
-    private const string Times = "{ name: counters, version: 1, factor: { value: 1, uncertainty: 50% }, kinds: [ { name: count, cpu: 8us } ] }";
+    private const string Times =
+        "{ name: counters, version: 1, factor: { value: 1, uncertainty: 50% }, kinds: [ { name: count, cpu: 8us } ] }";
     private const string Guessed = "costs.application-guessed";
 
     [Fact]
@@ -63,7 +64,8 @@ public sealed class ApplicationKeyTests
         using var folder = ScenarioFolder.With("costs.yaml", $"application: {Times}");
         var hosted = HostedApplication.Of(new Counters());
 
-        ScenarioReading reading = Read(hosted.Code, $"costs={{ base: '{folder["costs.yaml"]}' }}", "machine={ coreSpeed: 2, uncertainty: 10% }");
+        ScenarioReading reading =
+            Read(hosted.Code, $"costs={{ base: '{folder["costs.yaml"]}' }}", "machine={ coreSpeed: 2, uncertainty: 10% }");
 
         Assert.Equal(4_000, MixOf(reading).Kinds[0].CpuNs);
         Assert.DoesNotContain(reading.Warnings, w => w.Code == Guessed);
@@ -87,7 +89,8 @@ public sealed class ApplicationKeyTests
     [Fact]
     public void A_scenario_that_does_not_select_the_application_keeps_its_meaning_and_says_so()
     {
-        ScenarioReading reading = HostedApplication.Of(new Counters()).During(() => ScenarioReader.ReadText(ScenarioFolder.Small, "a.yaml"));
+        ScenarioReading reading =
+            HostedApplication.Of(new Counters()).During(() => ScenarioReader.ReadText(ScenarioFolder.Small, "a.yaml"));
 
         Assert.Null(reading.Experiment!.Application);
         Assert.DoesNotContain("application", reading.ResolvedYaml, StringComparison.Ordinal);
@@ -110,21 +113,24 @@ public sealed class ApplicationKeyTests
     [InlineData("counters", 1, "a a", "`a` more than once")]
     [InlineData("counters", 1, "a.b", "contains `a.b`; use")]
     public void A_bad_declaration_is_refused(string name, int version, string kinds, string error) =>
-        Refuses(Read(new Counters { Name = name, Version = version, Kinds = kinds.Split(' ', StringSplitOptions.RemoveEmptyEntries) }), error);
+        Refuses(Read(new Counters { Name =
+            name, Version = version, Kinds = kinds.Split(' ', StringSplitOptions.RemoveEmptyEntries) }), error);
 
     [Fact]
     public void A_bad_generator_is_refused()
     {
         long made = 0;
 
-        Refuses(Read(new Counters { Generator = draft => draft.Writes(-1) }), "Counters.Generate threw ArgumentException for transaction 1");
+        Refuses(Read(new Counters { Generator =
+            draft => draft.Writes(-1) }), "Counters.Generate threw ArgumentException for transaction 1");
         Refuses(Read(new Counters { Generator = draft => draft.Kind = 1 }), "chose kind 1; choose");
         Refuses(Read(new Counters { Generator = draft => draft.Add(made++) }), "keep no state");
     }
 
     [Fact]
     public void A_transaction_larger_than_a_batch_is_refused() => Refuses(
-        Read(new Counters { Generator = draft => draft.Add(new byte[2_000]) }, "batching.maxBytes=1KB"), "`batching.maxBytes` is 1KB; raise");
+        Read(new Counters { Generator =
+            draft => draft.Add(new byte[2_000]) }, "batching.maxBytes=1KB"), "`batching.maxBytes` is 1KB; raise");
 
     [Fact]
     public void A_mix_beside_an_application_is_refused() => Assert.Contains(

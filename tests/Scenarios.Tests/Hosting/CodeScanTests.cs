@@ -22,7 +22,8 @@ public sealed class CodeScanTests
 
         Assert.Empty(hosted.Problems);
         Assert.Equal(
-            ["Doubtful's constructor uses Environment.TickCount64", "WallClock.Read, which Doubtful.Execute may reach, uses DateTime.UtcNow"],
+            ["Doubtful's constructor uses Environment.TickCount64",
+                "WallClock.Read, which Doubtful.Execute may reach, uses DateTime.UtcNow"],
             Places(hosted.Doubts));
     }
 
