@@ -6,7 +6,7 @@ namespace Aurigraph.Scenarios.Keys;
 /// <summary>Keys of the part of a cost table that has the CPU times of a user's application.</summary>
 internal static class ApplicationCostKeys
 {
-    private const string FromBase = "from `base`";
+    private const string FromBase = "none, unless in `base`";
 
     public static readonly Key<string> Name = new("name", TextShape.Name, "Application that was timed.") { DefaultNote = FromBase };
 

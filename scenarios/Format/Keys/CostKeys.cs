@@ -99,7 +99,7 @@ internal static class CostKeys
         "Longest time that a job uses a core without interruption.") { DefaultNote = FromBase };
 
     public static readonly Key<KeyValues> Application = new("application", ApplicationCostKeys.Group,
-        "CPU times of your own application, as `calibrate` measures them.") { DefaultNote = "from `base`, else a guess" };
+        "CPU times of your own application, as `calibrate` measures them.") { DefaultNote = "none, unless in `base`" };
 
     /// <summary>The costs of this project's node, in the order of <see cref="NodeCostKey.All"/>.</summary>
     public static readonly IReadOnlyList<Key> OfNode = [.. NodeCostKey.All.Select(NodeKey)];

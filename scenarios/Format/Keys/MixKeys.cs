@@ -41,5 +41,5 @@ internal static class MixKeys
         new ListShape<KeyValues>(
             new GroupShape("a kind of transaction", Name, Share, Size, Cpu, Reads, Writes, Hot) { Flow = true },
             0, TransactionMix.KindsMax),
-        "The kinds of transactions in the load.") { DefaultNote = "only plain transfers" };
+        "The kinds of transactions in the load. Without any, all are plain transfers.") { DefaultNote = "none" };
 }

@@ -51,6 +51,8 @@ public sealed class DocumentedDefaultTests : IDisposable
         ["costs.diskReadBandwidth: `diskBandwidth` if this table sets it, else from `base`"] = "7MB/s",
         ["costs.stateBytesPerTransaction: from `base`, else the size of the accounts"] = "250B",
         ["costs.verifySignature: from `base`"] = $"{{ ed25519: {ReferenceCost("ed25519")} }}",
+        ["costs.application.factor: from `base`, else 1"] = "1",
+        ["workload.mix[].size: `workload.transactionSize`"] = "300B",
         ["COST.uncertainty: none"] = "0%",
         ["observers: validators serve them directly"] = "{ dissemination: direct }",
         ["observers.maxDelay: 5ms, or 100ms in a tree"] = "5ms",

@@ -86,6 +86,9 @@ public sealed record ReferenceNetwork(string Name, (int Processes, int Nodes) Va
     /// <summary>The rate of a flood swings by a fifth within seconds, and few networks measure the cost of a request.</summary>
     private int WindowSeconds => IsFlooded ? 12 : Queries > 0 ? 3 : 6;
 
+    /// <summary>Each network waits this long for its first leader. A single validator that keeps up needs no margin.</summary>
+    private int ElectionTimeoutMs => Validators == (1, 1) && !IsFlooded && !IsWhole ? 3 * HeartbeatMs : 2_000;
+
     /// <summary>Whether it measures only costs that an experiment can have.</summary>
     public bool IsNeededFor(ExperimentDefinition experiment) => (!IsSigned || experiment.Crypto.Scheme != SignatureScheme.None)
         && (!IsOnDisk || experiment.Storage.IsOnDisk) && (!IsEmulated || experiment.Live.EmulateNetwork)
@@ -123,7 +126,7 @@ public sealed record ReferenceNetwork(string Name, (int Processes, int Nodes) Va
                 {{Containers("business", 1, Business)}}{{slim}} ]
             network: { default: { latency: {{latency}} }, local: { latency: {{latency}}, bandwidth: 25Gbps } }
             live: { emulateNetwork: {{(IsEmulated ? "true" : "false")}} }
-            consensus: { electionTimeout: 2s, heartbeat: {{HeartbeatMs}}ms }
+            consensus: { electionTimeout: {{ElectionTimeoutMs}}ms, heartbeat: {{HeartbeatMs}}ms }
             batching: { maxDelay: {{BatchMs}}ms, maxTransactions: {{BatchMax}} }
             runtime: { start: cold }
             storage: { state: {{(IsOnDisk ? "disk" : "memory")}}, cache: {{CacheMB}}MB, writeBuffer: {{WriteBufferMB}}MB{{whole}} }
