@@ -10,8 +10,7 @@ public sealed partial class DrawnKeysTests
     [
         ("It describes or judges a run, and no node sees it.",
             ["schema", "description", "warmup", "thresholds", "safety", "capsule", "deployment.name", "machine.uncertainty"]),
-        ("It is another way to write a time that is drawn.",
-            ["workload.mix.cpu.value", "workload.mix.cpu.uncertainty", "workload.mix.cpu.source"]),
+        ("It is another way to write a time that is drawn.", ["workload.mix[].cpu("]),
         ("It has only one value in this version.", ["consensus.groups"]),
         ("Only a program with an application of its own has a choice, and all its seeds select that one.", ["application"]),
         ("It is replaced by the faults that it draws.", ["chaos"]),

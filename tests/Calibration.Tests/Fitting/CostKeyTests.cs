@@ -20,8 +20,9 @@ public sealed class CostKeyTests
         var stated = CostTableFile.Reference.Costs.ToDictionary(cost => cost.Key, cost => cost.Value);
 
         // A scenario keeps only the costs of its own clients.
-        CostTable[] tables = [.. ((string[])["http", "grpc", "grpc-batch"]).Select(protocol => ScenarioReader.Read(
-            "million", ["costs=reference", $"workload.client={{protocol: {protocol}, tls: true}}"]).Experiment!.Costs)];
+        string[] clients = ["protocol: driver", "protocol: http, tls: true", "protocol: grpc, tls: true", "protocol: grpc-batch, tls: true"];
+        CostTable[] tables = [.. clients.Select(client => ScenarioReader.Read(
+            "million", ["costs=reference", $"workload.client={{{client}}}", "workload.queries.perTransaction=1"]).Experiment!.Costs)];
 
         Assert.All(CostKey.All.Where(key => key != CostKey.VerifySignature), key => Assert.Equal(stated[key.Name], tables.Max(key.In)));
     }

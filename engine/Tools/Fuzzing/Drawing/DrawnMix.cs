@@ -8,6 +8,7 @@ namespace Aurigraph.Fuzzing.Drawing;
 internal static class DrawnMix
 {
     private const double Share = 0.15;
+    private const double CrowdedShare = 0.7;
     private const int NamedMax = 6;
 
     /// <summary>Draws the keys.</summary>
@@ -41,5 +42,17 @@ internal static class DrawnMix
         }
         swarm.Keys.Set("workload.mix", Enumerable.Range(1, kinds).Select(KindAt).ToArray());
         swarm.Always("node.applyParallelism", 1, 2, 3, 8, 16);
+        if (outline.IsFull && swarm.Chance("crowded batches", CrowdedShare))
+            CrowdBatches(swarm);
+    }
+
+    /// <summary>At the low rates of most seeds, a batch has one transaction and so no conflict. Only irregular transactions depend on
+    /// what they read.</summary>
+    private static void CrowdBatches(Swarm swarm)
+    {
+        swarm.Keys.Set("batching.maxTransactions", 100);
+        swarm.Keys.Set("batching.maxDelay", "150ms");
+        swarm.Keys.Set("simulation.irregular", 0.3);
+        swarm.Keys.Set("workload.accounts.skew.zipf", 2);
     }
 }
