@@ -127,7 +127,7 @@ internal sealed class ResourceCauses(Evidence run)
         Container[] few = [.. run.Deployment.Containers.Where(c => c.Role != NodeRole.Slim && c.Cores < lanes * c.Nodes.Count)];
         return Evidence.Found(CauseKinds.Apply,
             $"{finding} A node applies {NumberFormat.Plural(store.Parallelism, "transaction")} at a time, and each takes "
-                + $"{NumberFormat.Short(store.ApplyNs / 1e3)} µs.",
+                + $"{NumberFormat.Short(store.ApplyNs / 1e3)} µs on average.",
             $"Apply {lanes} transactions at a time{(few.Length > 0 ? ", on more cores" : "")}. "
                 + "Those that share an account still wait for each other.",
             [$"node.applyParallelism={lanes}", .. run.Changes.Cores(few, run.Factor)]);

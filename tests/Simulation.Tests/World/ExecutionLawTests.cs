@@ -24,6 +24,17 @@ public sealed class ExecutionLawTests
         Given.Within(0.03, 1e9 / ExecutionModel.Of(Given.Experiment(scenario)).NsOn(threads), result.Throughput.CommittedTps);
     }
 
+    [Theory]
+    [InlineData(1, "50%", false)]
+    [InlineData(2, "50%", true)]
+    [InlineData(1, "100%", true)]
+    public void A_hot_account_is_blamed_only_when_more_threads_would_not_help(int threads, string share, bool isBlamed)
+    {
+        string mix = $"mix: [ {{ name: c, share: 100%, cpu: 200us, hot: {{ accounts: 1, share: {share} }} }} ]";
+
+        Assert.Equal(isBlamed, ExecutionModel.Of(Given.Experiment(Scenario(threads, 1_000, mix))).IsHotOn(threads));
+    }
+
     /// <summary>A quarter of the transfers go from each account to itself, and only those can overlap.</summary>
     [Fact]
     public void Transfers_between_two_accounts_hardly_gain_from_threads() => Assert.InRange(

@@ -44,8 +44,8 @@ public readonly record struct ExecutionModel(double SerialNs, double ParallelNs,
     /// <summary>The least time from one transaction to the next on so many threads, in nanoseconds.</summary>
     public double NsOn(double threads) => SerialNs + Math.Max(ParallelNs / threads, HotNs);
 
-    /// <summary>Whether a further thread would gain nothing because of the hottest account.</summary>
-    public bool IsHotOn(double threads) => HotNs > ParallelNs / (threads + 1);
+    /// <summary>Whether any number of further threads would gain less than a tenth, because of the hottest account.</summary>
+    public bool IsHotOn(double threads) => 1.1 * HotNs > ParallelNs / threads;
 
     /// <summary>The threads that keep up with a rate in transactions per second, or else the most that are of any use; may be a
     /// fraction.</summary>
