@@ -12,7 +12,7 @@ namespace Aurigraph.Scenarios.Building;
 /// <summary>Gives an experiment the application that its scenario selects, and the mix that describes the application's load.</summary>
 internal static class ApplicationBuilder
 {
-    /// <summary>Guess: the CPU time of a kind that was never timed, in nanoseconds. It is that of a small contract.</summary>
+    /// <summary>Guess: the CPU time of a kind that was never timed, in nanoseconds. It assumes a small contract.</summary>
     private const long GuessedCpuNs = 20_000;
 
     /// <summary>The table of the catalog in which no work takes time.</summary>

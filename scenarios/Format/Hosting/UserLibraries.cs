@@ -2,7 +2,7 @@ using System.Reflection;
 
 namespace Aurigraph.Scenarios.Hosting;
 
-/// <summary>Tells the code of a user's program from that of .NET and of this project's package.</summary>
+/// <summary>Separates a user's own libraries from .NET and this project's package.</summary>
 public static class UserLibraries
 {
     /// <summary>These assemblies, and all installed libraries of the user that they lead to.</summary>

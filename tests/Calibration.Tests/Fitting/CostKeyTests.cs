@@ -20,7 +20,8 @@ public sealed class CostKeyTests
         var stated = CostTableFile.Reference.Costs.ToDictionary(cost => cost.Key, cost => cost.Value);
 
         // A scenario keeps only the costs of its own clients.
-        string[] clients = ["protocol: driver", "protocol: http, tls: true", "protocol: grpc, tls: true", "protocol: grpc-batch, tls: true"];
+        string[] clients =
+            ["protocol: driver", "protocol: http, tls: true", "protocol: grpc, tls: true", "protocol: grpc-batch, tls: true"];
         CostTable[] tables = [.. clients.Select(client => ScenarioReader.Read(
             "million", ["costs=reference", $"workload.client={{{client}}}", "workload.queries.perTransaction=1"]).Experiment!.Costs)];
 

@@ -125,7 +125,7 @@ public sealed record StoreModel
     /// <summary>How many accounts are looked up at once; at least 1. Threads for the contracts of a mix add none.</summary>
     public double ReadThreads { get => field > 0 ? field : ReadAhead * Parallelism; init; }
 
-    /// <summary>Those of <see cref="ReadsPerTransaction"/> that a transaction also changes, as a share from 0 to 1.</summary>
+    /// <summary>The share of <see cref="ReadsPerTransaction"/> that a transaction also changes, from 0 to 1.</summary>
     public double WrittenShare { get; init; } = 1;
 
     /// <summary>Accounts on disk that a transaction changes.</summary>

@@ -17,7 +17,7 @@ internal sealed class ReferenceRunner : IDisposable
     private const long MemoryNeeded = 1_500_000_000;
     private const long DiskNeeded = 4_000_000_000;
 
-    /// <summary>No repetition starts later than this, so that a calibration ends within 10 minutes.</summary>
+    /// <summary>No repetition starts later than this, so that repetitions do not push a calibration past 10 minutes.</summary>
     private static readonly TimeSpan RepeatsUntil = TimeSpan.FromSeconds(420);
 
     private readonly string _folder;

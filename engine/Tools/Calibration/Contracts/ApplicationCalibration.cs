@@ -33,7 +33,7 @@ public static class ApplicationCalibration
         return costs;
     }
 
-    /// <summary>All times of a table must be those of one machine, because <c>machine.coreSpeed</c> divides them all. But the kernels say
+    /// <summary>All times in a table must describe one machine, because <c>machine.coreSpeed</c> divides them all. But the kernels say
     /// little about the user's code, so the conversion never shortens a measured time.</summary>
     private static ApplicationCosts ForMachineOf(CostTableContent table, ApplicationCosts costs, CancellationToken cancellation)
     {
