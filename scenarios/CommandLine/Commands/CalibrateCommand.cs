@@ -21,7 +21,7 @@ namespace Aurigraph.CommandLine.Commands;
 internal static class CalibrateCommand
 {
     private const string Description = """
-        Measures the cost of a node's operations on this machine, in about 10 minutes. It runs small reference networks on loopback.
+        Measures the cost of a node's operations on this machine, in up to 10 minutes. It runs small reference networks on loopback.
         --out writes a cost table that scenarios use as `costs: FILE`.
         --quick takes 20 seconds and prints the `machine` factors, which scale the reference cost table to this machine.
         --prometheus fits the costs to the metrics of a running network instead, and writes a page next to the table to check the fit.

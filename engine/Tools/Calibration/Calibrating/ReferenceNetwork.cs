@@ -15,6 +15,8 @@ public sealed record ReferenceNetwork(string Name, (int Processes, int Nodes) Va
     private const int FilledCoresMax = 128;
     private const int CheckingValidatorsMax = 15;
 
+    private const int HeavyRate = 10_000;
+
     /// <summary>All networks.</summary>
     public static IReadOnlyList<ReferenceNetwork> All { get; } =
     [
@@ -45,6 +47,12 @@ public sealed record ReferenceNetwork(string Name, (int Processes, int Nodes) Va
         new("grpc-queries", (1, 1), 1, 20, 50) { Queries = 120, Protocol = ClientProtocol.Grpc },
         new("bulk-queries", (1, 1), 1, 50, 50) { Queries = 8_000, Protocol = ClientProtocol.GrpcBatch, Accounts = 1_000_000 },
     ];
+
+    /// <summary>The share of its usual warm-up and window that it runs for; at most 1.</summary>
+    internal double Length { get; init; } = 1;
+
+    /// <summary>How long its load lasts.</summary>
+    internal int LoadSeconds => WarmupSeconds + WindowSeconds;
 
     private int Slim { get; init; }
 
@@ -81,13 +89,13 @@ public sealed record ReferenceNetwork(string Name, (int Processes, int Nodes) Va
     private bool ValidatorsCheck { get; init; }
 
     /// <summary>The web server has more to compile, and code that runs once for each large batch becomes hot late.</summary>
-    private int WarmupSeconds => IsFlooded || IsWhole ? 13 : 7;
+    private int WarmupSeconds => (int)Math.Round(Length * (IsFlooded || IsWhole ? 13 : 7));
 
     /// <summary>The rate of a flood swings by a fifth within seconds, and few networks measure the cost of a request.</summary>
-    private int WindowSeconds => IsFlooded ? 12 : Queries > 0 ? 3 : 6;
+    private int WindowSeconds => Queries > 0 ? 3 : (int)Math.Round(Length * (IsFlooded ? 12 : 6));
 
-    /// <summary>Each network waits this long for its first leader. A single validator that keeps up needs no margin.</summary>
-    private int ElectionTimeoutMs => Validators == (1, 1) && !IsFlooded && !IsWhole ? 3 * HeartbeatMs : 2_000;
+    /// <summary>Each network waits this long for its first leader, so only one that may fill the cores gets a wide margin.</summary>
+    private int ElectionTimeoutMs => Rate >= HeavyRate ? 2_000 : Math.Max(3 * HeartbeatMs, Validators == (1, 1) ? 0 : 1_000);
 
     /// <summary>Whether it measures only costs that an experiment can have.</summary>
     public bool IsNeededFor(ExperimentDefinition experiment) => (!IsSigned || experiment.Crypto.Scheme != SignatureScheme.None)
@@ -119,7 +127,7 @@ public sealed record ReferenceNetwork(string Name, (int Processes, int Nodes) Va
             name: {{Name}}
             warmup: {{WarmupSeconds}}s
             duration: {{WindowSeconds}}s
-            drain: 3s
+            drain: 1s
             deployment:
               hosts: [ { id: here, cores: {{cores}}, memory: 8GB } ]
               containers: [ {{Containers("validator", Validators.Processes, Validators.Nodes)}},

@@ -17,9 +17,6 @@ internal sealed class ReferenceRunner : IDisposable
     private const long MemoryNeeded = 1_500_000_000;
     private const long DiskNeeded = 4_000_000_000;
 
-    /// <summary>No repetition starts later than this, so that repetitions do not push a calibration past 10 minutes.</summary>
-    private static readonly TimeSpan RepeatsUntil = TimeSpan.FromSeconds(420);
-
     private readonly string _folder;
     private readonly IProgressDisplay _display;
     private readonly CancellationToken _cancellation;
@@ -70,15 +67,28 @@ internal sealed class ReferenceRunner : IDisposable
     /// <exception cref="OperationCanceledException">The runs were cancelled.</exception>
     public IReadOnlyList<(ExperimentDefinition Experiment, LiveOutcome Seen)> Run(IReadOnlyList<ReferenceNetwork> networks)
     {
-        var spent = Stopwatch.StartNew();
-        Attempt[] runs = [.. networks.Select((network, i) => Run(network, $"Reference network {i + 1} of {networks.Count}"))];
+        var schedule = new ReferenceSchedule(networks);
+        var runs = new Attempt[networks.Count];
+        for (int i = 0; i < runs.Length; i++)
+            runs[i] = Timed(schedule.Next(), $"Reference network {i + 1} of {networks.Count}");
         foreach (int i in Enumerable.Range(0, runs.Length).Where(i => runs[i].IsDisturbed).OrderByDescending(i => runs[i].Foreign))
         {
-            if (spent.Elapsed < RepeatsUntil && Run(networks[i], "Disturbed, so again") is var again && again.Foreign < runs[i].Foreign)
+            if (!schedule.HasTimeFor(networks[i]))
+                continue;
+            Attempt again = Timed(networks[i], "Disturbed, so again");
+            if (again.Foreign < runs[i].Foreign)
                 runs[i] = again;
         }
         _disturbed.AddRange(runs.Where(r => r.IsDisturbed).Select(r => r.Experiment.Name));
         return [.. runs.Select(r => (r.Experiment, r.Seen))];
+
+        Attempt Timed(ReferenceNetwork network, string title)
+        {
+            long began = Stopwatch.GetTimestamp();
+            Attempt attempt = Run(network, title);
+            schedule.Ran(network, Stopwatch.GetElapsedTime(began));
+            return attempt;
+        }
     }
 
     /// <summary>Deletes the folder, unless an error names files in it.</summary>

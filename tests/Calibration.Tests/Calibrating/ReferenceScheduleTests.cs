@@ -1,0 +1,49 @@
+using Aurigraph.Calibration.Calibrating;
+
+namespace Aurigraph.Calibration.Tests.Calibrating;
+
+public class ReferenceScheduleTests
+{
+    [Theory]
+    [InlineData(2)]
+    [InlineData(5)]
+    [InlineData(7.5)]
+    public void All_networks_end_within_the_budget_if_each_takes_these_seconds_to_start_and_stop(double overhead)
+    {
+        (_, List<ReferenceNetwork> ran) = RunAll(overhead);
+
+        Assert.Equal(ReferenceNetwork.All.Select(n => n.Name), ran.Select(n => n.Name));
+        // Lengths are whole seconds.
+        Assert.InRange(ran.Sum(n => n.LoadSeconds + overhead), 0, ReferenceSchedule.BudgetSeconds + 2);
+    }
+
+    [Fact]
+    public void A_fast_machine_runs_every_network_in_full_and_has_time_to_repeat_one()
+    {
+        (ReferenceSchedule schedule, List<ReferenceNetwork> ran) = RunAll(overhead: 2);
+
+        Assert.Equal(ReferenceNetwork.All, ran);
+        Assert.True(schedule.HasTimeFor(ran[0]));
+    }
+
+    [Fact]
+    public void A_very_slow_machine_keeps_the_shortest_useful_runs_and_repeats_none()
+    {
+        (ReferenceSchedule schedule, List<ReferenceNetwork> ran) = RunAll(overhead: 30);
+
+        Assert.All(ran.Skip(1), network => Assert.Equal(ReferenceSchedule.LengthMin, network.Length));
+        Assert.False(schedule.HasTimeFor(ran[0]));
+    }
+
+    private static (ReferenceSchedule Schedule, List<ReferenceNetwork> Ran) RunAll(double overhead)
+    {
+        var schedule = new ReferenceSchedule(ReferenceNetwork.All);
+        List<ReferenceNetwork> ran = [];
+        while (ran.Count < ReferenceNetwork.All.Count)
+        {
+            ran.Add(schedule.Next());
+            schedule.Ran(ran[^1], TimeSpan.FromSeconds(ran[^1].LoadSeconds + overhead));
+        }
+        return (schedule, ran);
+    }
+}
