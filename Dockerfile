@@ -1,7 +1,7 @@
 # The tool as an image. Build it in this folder, then run scenarios of the current folder:
 #   docker build -t aurigraph-sim --build-arg REGISTRY=HOST .
 #   docker run --rm -v "$PWD:/work" --user "$(id -u):$(id -g)" aurigraph-sim run my.yaml
-# HOST is a registry with the official .NET images: that of Microsoft, or your mirror of it.
+# HOST is a registry with the official .NET images: Microsoft's own, or your mirror of it.
 ARG REGISTRY
 
 FROM ${REGISTRY}/dotnet/sdk:10.0 AS build

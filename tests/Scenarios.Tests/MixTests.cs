@@ -21,6 +21,7 @@ public sealed class MixTests
     [Theory]
     [InlineData("{name: a, share: 70%}, {name: b, share: 29%}", "seed=1", "", "add up to 99 %")]
     [InlineData("{name: a, share: 0%}", "seed=1", "", "add up to 0 %")]
+    [InlineData("{name: a, share: 100}", "seed=1", "[0].share", "did you mean `100%`?")]
     [InlineData("{name: a, share: 50%}, {name: a, share: 50%}", "seed=1", "[1].name", "its own name")]
     [InlineData("{name: a, share: 100%, size: 12KB}", "batching.maxBytes=10KB", "[0].size", "`batching.maxBytes` is 10KB")]
     [InlineData("{name: a, share: 100%, size: 60KB}", "workload.client.protocol=http", "[0].size", "a request of `http`")]

@@ -54,7 +54,7 @@ internal static class RolloutGuide
         text.Append(FormattableString.Invariant($$"""
         ## Start, watch, stop
 
-        You need Compose 2.6 or later. `HOST` is a registry with the official .NET images: that of Microsoft, or your mirror of it.
+        You need Compose 2.6 or later. `HOST` is a registry with the official .NET images: Microsoft's own, or your mirror of it.
 
         ```
         docker build -t {{ImageFile.Tag}} --build-arg REGISTRY=HOST -f Dockerfile {{ImageFile.Context}}
@@ -78,7 +78,6 @@ internal static class RolloutGuide
 
         All ports are published on loopback only.
 
-
         """).ReplaceLineEndings("\n"));
 
     private static void Files(StringBuilder text)
@@ -99,7 +98,6 @@ internal static class RolloutGuide
         | grafana/ | the data source and a dashboard: throughput, finality, CPU, memory, leaders, network and disks |
         | haproxy/haproxy.cfg | spreads clients over the nodes that are ready |
         | {{RolloutManifest.Path}} | nodes, ports and files, for tools |
-
 
         """.ReplaceLineEndings("\n"));
     }

@@ -15,9 +15,10 @@ internal static class ApplicationChecks
         HostedApplication? hosted = HostedApplication.Current;
         if (!root.TryGet(ScenarioKeys.Application, out string? name) || (name == Payments.OwnName && hosted?.Code.Name != name))
             return;
-        foreach (string problem in ProblemsOf(name, hosted))
+        IReadOnlyList<string> problems = ProblemsOf(name, hosted);
+        foreach (string problem in problems)
             Refuse(root, problem, context);
-        if (root.TryGet(ScenarioKeys.Workload, out KeyValues? workload) && workload.Readable(MixKeys.Mix).Count > 0)
+        if (problems.Count == 0 && root.TryGet(ScenarioKeys.Workload, out KeyValues? workload) && workload.Readable(MixKeys.Mix).Count > 0)
             context.Errors.Add(workload.At(MixKeys.Mix), workload.PathOf(MixKeys.Mix),
                 $"the application `{name}` generates its own load; remove `mix` or `application`");
     }

@@ -67,7 +67,10 @@ internal static class MixChecks
         if (mix.Kinds.Take(index).Any(earlier => earlier.Name == kind.Name))
             yield return (MixKeys.Name, $"an earlier kind is also named `{kind.Name}`; give each kind its own name");
         if (named > accounts)
-            yield return (kind.Reads > 0 ? MixKeys.Reads : MixKeys.Writes, $"it uses {named} accounts, but there are {accounts}; {Fewer}");
+        {
+            yield return (kind.Reads > 0 ? MixKeys.Reads : MixKeys.Writes,
+                $"`{kind.Name}` reads {Counted.Of(kind.Reads, "account")} and changes {kind.Writes}, but there are {accounts}; {Fewer}");
+        }
         if (kind.HotAccounts > accounts)
             yield return (MixKeys.Hot, $"{kind.HotAccounts} accounts are hot, but there are only {accounts}; {Fewer}");
         if (kind is { Writes: 0, HotShare: > 0 })

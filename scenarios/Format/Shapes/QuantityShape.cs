@@ -155,9 +155,15 @@ internal sealed class QuantityShape<T> : ScalarShape<T>
         if (number < Min || (MinExcluded && number == Min))
             return $"`{shown}` is too small; it must be {(MinExcluded ? "above" : "at least")} {_unit.Format(Min)}";
         if (number > Max || (MaxExcluded && number == Max))
-            return $"`{shown}` is too large; it must be {(MaxExcluded ? "below" : "at most")} {_unit.Format(Max)}";
+            return $"`{shown}` is too large; it must be {(MaxExcluded ? "below" : "at most")} {_unit.Format(Max)}{PercentHint(text)}";
         return null;
     }
+
+    /// <summary>A whole number in the place of a ratio is probably a percentage without its sign.</summary>
+    private string PercentHint(string text) =>
+        _unit == Unit.Ratio && int.TryParse(text, CultureInfo.InvariantCulture, out int percent) && percent <= 100 * Max
+            ? $"; did you mean `{text}%`?"
+            : "";
 
     private QuantityShape<T> Copy(decimal min, bool minExcluded, decimal max, bool maxExcluded, string? word, T? wordValue, string name) =>
         new(_unit, _make, _value)

@@ -47,7 +47,7 @@ internal static class ImageFile
     /// <summary>The content of the Dockerfile.</summary>
     public static string Text => $$"""
         # Build it: docker build -t {{Tag}} --build-arg REGISTRY=HOST -f THIS_FILE {{Context}}
-        # HOST is a registry with the official .NET images: that of Microsoft, or your mirror of it.
+        # HOST is a registry with the official .NET images: Microsoft's own, or your mirror of it.
         ARG REGISTRY
         {{(ProgramName.IsOfUser ? FromPublished : FromSources)}}
         # A new volume takes over the owner and permissions of this folder.
