@@ -7,7 +7,7 @@ public class ReferenceScheduleTests
     [Theory]
     [InlineData(2)]
     [InlineData(5)]
-    [InlineData(7.5)]
+    [InlineData(9)]
     public void All_networks_end_within_the_budget_if_each_takes_these_seconds_to_start_and_stop(double overhead)
     {
         (_, List<ReferenceNetwork> ran) = RunAll(overhead);

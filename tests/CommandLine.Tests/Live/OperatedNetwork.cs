@@ -144,6 +144,9 @@ internal sealed class OperatedNetwork : IAsyncDisposable
         }
     }
 
+    /// <summary>The metrics of a node that answers, as text.</summary>
+    public Task<string> MetricsAsync(NodeId node) => _client.GetStringAsync(new Uri($"http://127.0.0.1:{_ports[node] + 2}/q/metrics"));
+
     /// <summary>The protocol versions of a node.</summary>
     public async Task<JsonNode?> ProtocolAsync(NodeId node) => (await GetAsync(node, "/api/v11/info"))?["protocol"];
 

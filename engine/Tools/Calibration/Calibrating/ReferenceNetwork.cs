@@ -48,7 +48,7 @@ public sealed record ReferenceNetwork(string Name, (int Processes, int Nodes) Va
         new("bulk-queries", (1, 1), 1, 50, 50) { Queries = 8_000, Protocol = ClientProtocol.GrpcBatch, Accounts = 1_000_000 },
     ];
 
-    /// <summary>The share of its usual warm-up and window that it runs for; at most 1.</summary>
+    /// <summary>The share of its usual window that it measures; at most 1.</summary>
     internal double Length { get; init; } = 1;
 
     /// <summary>How long its load lasts.</summary>
@@ -89,7 +89,11 @@ public sealed record ReferenceNetwork(string Name, (int Processes, int Nodes) Va
     private bool ValidatorsCheck { get; init; }
 
     /// <summary>The web server has more to compile, and code that runs once for each large batch becomes hot late.</summary>
-    private int WarmupSeconds => (int)Math.Round(Length * (IsFlooded || IsWhole ? 13 : 7));
+    private int UsualWarmupSeconds => IsFlooded || IsWhole ? 13 : 7;
+
+    /// <summary>It shrinks faster than the window, because nodes also warm up before their load. The simulation of the run must still have
+    /// time to elect a leader.</summary>
+    private int WarmupSeconds => (int)Math.Round(Math.Max(Length * Length * UsualWarmupSeconds, (2 * ElectionTimeoutMs / 1e3) + 1));
 
     /// <summary>The rate of a flood swings by a fifth within seconds, and few networks measure the cost of a request.</summary>
     private int WindowSeconds => Queries > 0 ? 3 : (int)Math.Round(Length * (IsFlooded ? 12 : 6));

@@ -39,6 +39,7 @@ public static class DriveSession
             try
             {
                 await driver.ConnectAsync(cancellation);
+                await driver.WarmUpAsync(display.Alert, cancellation);
                 driver.Prepare(Prepared(experiment), PreparingMax);
                 VirtualTime start = MonotonicClock.Instance.Now + Lead;
                 driver.Start(start);

@@ -22,6 +22,9 @@ namespace Aurigraph.Testbed.Hosts;
 /// containers; a worker has one with those of its host. Disposing kills the nodes.</summary>
 public sealed class LocalHost : IRunHost
 {
+    /// <summary>Nodes limit their own warm-up, but one that follows no leader begins it late.</summary>
+    private static readonly TimeSpan WarmUpPatience = TimeSpan.FromSeconds(4);
+
     private readonly LiveRunOptions _options;
     private readonly ExperimentDefinition _experiment;
     private readonly RunFolder _folder;
@@ -126,6 +129,9 @@ public sealed class LocalHost : IRunHost
     /// <inheritdoc/>
     public async Task ConnectDriverAsync(CancellationToken cancellation)
     {
+        ChildProcess[] children = [.. _processes.All.OfType<ChildProcess>()];
+        await Task.WhenAny(Task.WhenAll(children.Select(child => child.Warm)), Task.Delay(WarmUpPatience, cancellation))
+            .ConfigureAwait(false);
         var addresses = new AddressBook(_experiment);
         NodeId[] admitting = [.. _experiment.Deployment.Nodes(_experiment.Workload.SubmitTo)];
         NodeId[] own = [.. admitting.Intersect(Nodes)];
@@ -143,6 +149,9 @@ public sealed class LocalHost : IRunHost
         {
             throw new LiveRunException($"the load driver cannot connect: {refused.Message}", refused);
         }
+
+        if (children.Length > 0)
+            await _driver.WarmUpAsync(_options.Log, cancellation).ConfigureAwait(false);
 
         // Signing is cheaper than checking. So this is time enough for a load that nodes carry on cores which they share with the driver.
         var patience = Duration.Max(Duration.FromSeconds(5), _experiment.LoadTime / 2);

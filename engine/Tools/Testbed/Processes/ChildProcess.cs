@@ -29,11 +29,15 @@ internal sealed class ChildProcess(ChildProcessOptions options) : INodeProcess
     private readonly Queue<(NodeId Node, string Line)> _heldBack = new();
     private Process? _process;
     private Task _ended = Task.CompletedTask;
+    private TaskCompletionSource _warm = new();
     private Task _dying = Task.CompletedTask;
     private bool _isFrozen;
 
     /// <inheritdoc/>
     public IReadOnlyList<NodeId> Nodes => options.Nodes;
+
+    /// <summary>Completes when the current process has warmed up or ended.</summary>
+    public Task Warm => Task.WhenAny(_warm.Task, _ended);
 
     private IEnumerable<Life> Living => _lives.Values.Where(l => l.Failure is null);
 
@@ -174,6 +178,7 @@ internal sealed class ChildProcess(ChildProcessOptions options) : INodeProcess
         Process process = Process.Start(start)
             ?? throw new LiveRunException($"{options.Command.Executable} could not be started for {options.Name}.");
         (_process, _isFrozen) = (process, false);
+        _warm = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
         _lives.Clear();
         _crashing.Clear();
         _heldBack.Clear();
@@ -249,6 +254,10 @@ internal sealed class ChildProcess(ChildProcessOptions options) : INodeProcess
             else if (words is [_, RunLines.Broken, var why] && _lives.TryGetValue(node, out Life? broken))
             {
                 broken.Failure = why;
+            }
+            else if (words[1] == RunLines.Warm)
+            {
+                _warm.TrySetResult();
             }
             else if (words[1] == RunLines.Down && _crashing.Remove(node, out TaskCompletionSource? down))
             {

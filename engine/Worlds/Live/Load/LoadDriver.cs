@@ -6,6 +6,7 @@ using Aurigraph.Live.Network;
 using Aurigraph.Live.Nodes;
 using Aurigraph.Live.Time;
 using Aurigraph.Live.Transactions;
+using Aurigraph.Live.Warming;
 using Aurigraph.Measurement;
 using Aurigraph.Node.Ports;
 using Aurigraph.Units;
@@ -165,6 +166,20 @@ public sealed class LoadDriver : IAsyncDisposable
             }
         }
     }));
+
+    /// <summary>Has the runtime compile the driver's code for HTTP or gRPC, so that its slow first seconds do not count as the finality of
+    /// the nodes. It takes up to 3 s, and sends nothing to the nodes.</summary>
+    /// <param name="warn">Gets the cause if that fails.</param>
+    /// <param name="cancellation">Ends it early, without an exception.</param>
+    public async Task WarmUpAsync(Action<string> warn, CancellationToken cancellation)
+    {
+        if (_experiment.Workload.Protocol == ClientProtocol.Driver)
+            return;
+        using var limit = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
+        limit.CancelAfter(WarmUp.Limit);
+        await new PracticeLoad(_experiment, Keys, warn).RunAsync(PracticeLoad.TransfersOfDriver, limit.Token).ConfigureAwait(false);
+        await WarmUp.WaitAsync(Task.CompletedTask, limit.Token).ConfigureAwait(false);
+    }
 
     /// <summary>Creates and signs the first transactions in advance, so that signing does not compete with the load for CPU time. Does
     /// nothing if transactions are not signed.</summary>

@@ -17,10 +17,6 @@ internal sealed class ClusterMembership : IAsyncDisposable
 {
     private static readonly TimeSpan RejoinAfter = TimeSpan.FromSeconds(1);
 
-    /// <summary>Delay before joining. Compiling the membership code is the longest part of a node's start. If all nodes of a machine start
-    /// at once, this waits until they commit again.</summary>
-    private static readonly TimeSpan JoinDelay = TimeSpan.FromSeconds(1);
-
     private static readonly TimeSpan LeaderTimeout = TimeSpan.FromSeconds(10);
 
     private readonly NodeHostOptions _options;
@@ -29,11 +25,12 @@ internal sealed class ClusterMembership : IAsyncDisposable
     private readonly NodeCredentials _credentials;
     private readonly ILogger _log;
     private readonly TaskCompletionSource _following = new(TaskCreationOptions.RunContinuationsAsynchronously);
+    private readonly TaskCompletionSource _started = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private readonly CancellationTokenSource _stop = new();
     private readonly Task _running;
     private volatile IActorRef _actor = ActorRefs.Nobody;
 
-    /// <summary>Joins the cluster soon after <see cref="OnFollowing"/>, or after 10 s without a leader.</summary>
+    /// <summary>Joins the cluster after <see cref="OnFollowing"/>, or after 10 s without a leader.</summary>
     /// <param name="options">The settings of the process.</param>
     /// <param name="nodes">The nodes of the process, in order. It listens on the port of the first.</param>
     /// <param name="addresses">Addresses of all nodes.</param>
@@ -41,8 +38,16 @@ internal sealed class ClusterMembership : IAsyncDisposable
     public ClusterMembership(NodeHostOptions options, IReadOnlyList<NodeId> nodes, AddressBook addresses, NodeCredentials credentials)
     {
         (_options, _nodes, _addresses, _credentials, _log) = (options, nodes, addresses, credentials, options.Logs.For([.. nodes]));
+        Due = Task.WhenAny(_following.Task, Task.Delay(LeaderTimeout, _stop.Token));
         _running = RunAsync();
     }
+
+    /// <summary>Completes when it is time to join. Compiling the code for that takes long, so if all nodes of a machine start at once,
+    /// they elect a leader first.</summary>
+    public Task Due { get; }
+
+    /// <summary>Completes when the process has begun to contact other members.</summary>
+    public Task Started => _started.Task;
 
     /// <summary>The current members.</summary>
     public MembershipView View { get; } = new();
@@ -84,13 +89,13 @@ internal sealed class ClusterMembership : IAsyncDisposable
 
     private async Task RunAsync()
     {
-        await Task.WhenAny(_following.Task, Task.Delay(LeaderTimeout, _stop.Token)).ConfigureAwait(false);
-        await Task.WhenAny(Task.Delay(JoinDelay, _stop.Token)).ConfigureAwait(false);
+        await Due.ConfigureAwait(false);
         while (!_stop.IsCancellationRequested)
         {
             using var security = MembershipSecurity.Of(_credentials, [.. _addresses.All.Keys]);
             var system = ActorSystem.Create(ClusterConfiguration.SystemName, Setup(security));
             _actor = system.ActorOf(Props.Create<MembershipActor>(View), MembershipActor.Name);
+            _started.TrySetResult();
             var stopping = Task.Delay(Timeout.Infinite, _stop.Token);
             if (await Task.WhenAny(system.WhenTerminated, stopping).ConfigureAwait(false) == stopping)
             {

@@ -244,6 +244,7 @@ internal sealed partial class LiveNode : IAsyncDisposable
         var view = new NodeView(Identity(experiment, addresses, settings), counters, Id, submissions, _options.DataFolder(Id))
         {
             Services = services,
+            Warm = _shared.Warm,
             Archive = feed,
             Members = peers.Voters,
             Entrance = entrance,

@@ -10,6 +10,7 @@ using Aurigraph.Live.Network;
 using Aurigraph.Live.Nodes.Orders;
 using Aurigraph.Live.Services;
 using Aurigraph.Live.Transactions;
+using Aurigraph.Live.Warming;
 using Aurigraph.Storage;
 using Aurigraph.Units;
 
@@ -28,7 +29,11 @@ public sealed class NodeHost(NodeHostOptions options) : IAsyncDisposable
     [SuppressMessage("Usage", "CA2213", Justification = "Starts may still wait for it, and it has no handle.")]
     private readonly SemaphoreSlim _starting = new(1);
     private SharedParts? _shared;
+    private ProcessWarmUp? _warmUp;
     private volatile bool _isClosed;
+
+    /// <summary>Once a node has started: completes when the process has warmed up. It never fails.</summary>
+    public Task Warm => _warmUp?.Done ?? Task.CompletedTask;
 
     /// <summary>Whether an exception of <see cref="StartAsync"/> means that the settings, the data or the machine do not let the node
     /// start. Its message then says what to do, and is in the log.</summary>
@@ -55,6 +60,7 @@ public sealed class NodeHost(NodeHostOptions options) : IAsyncDisposable
             _shared ??= Share();
             _running[node] = await LiveNode.StartAsync(node, options, _shared).ConfigureAwait(false);
             _shared.Membership.SetRunning(node, isRunning: true);
+            _warmUp?.OnNodeUp();
         }
         catch (Exception refused) when (IsRefusal(refused))
         {
@@ -105,12 +111,22 @@ public sealed class NodeHost(NodeHostOptions options) : IAsyncDisposable
         if (experiment.Live.Services.Jaeger is { } jaeger)
             _opened.Add(new BackgroundWork(stop => WarnOfJaegerAsync(jaeger, nodes, stop)));
         int threads = Math.Min(Environment.ProcessorCount, containers.Sum(c => Math.Min(c.WholeCores, c.Threads)));
-        return new SharedParts(
-            budget,
-            _opened.Add(new ThreadedCompute(threads, BreakAll)),
-            Verifier(nodes),
-            _opened.Add(new ClusterMembership(options, nodes, addresses, credentials)),
-            options.JournalFolder is null ? null : _opened.Add(new UsageSampler()));
+        ThreadedCompute compute = _opened.Add(new ThreadedCompute(threads, BreakAll));
+        AccountKeys? keys = Keys(nodes);
+        ClusterMembership membership = _opened.Add(new ClusterMembership(options, nodes, addresses, credentials));
+        if (options.OwnsProcess)
+            _warmUp = _opened.Add(new ProcessWarmUp(membership, limit => PractiseAsync(nodes, budget, keys, limit)));
+        return new SharedParts(budget, compute, keys is null ? null : new TransferVerifier(keys), membership,
+            options.JournalFolder is null ? null : _opened.Add(new UsageSampler()), Warm);
+    }
+
+    private Task PractiseAsync(NodeId[] nodes, ProcessBudget budget, AccountKeys? keys, CancellationToken limit)
+    {
+        bool servesClients = nodes.Any(node => node.Role == options.Experiment.Workload.SubmitTo);
+        if (!servesClients || budget.Limit - budget.Least < PracticeLoad.Memory)
+            return Task.CompletedTask;
+        var practice = new PracticeLoad(options.Experiment, keys, cause => options.Logs.For(nodes).Warn(cause));
+        return practice.RunAsync(PracticeLoad.TransfersOfNode, limit);
     }
 
     /// <summary>Spans that do not arrive are dropped without a word, so a process looks once whether Jaeger is there.</summary>
@@ -136,13 +152,13 @@ public sealed class NodeHost(NodeHostOptions options) : IAsyncDisposable
     }
 
     /// <summary>Deriving the keys takes time, so only processes that check signatures do it.</summary>
-    private TransferVerifier? Verifier(NodeId[] nodes)
+    private AccountKeys? Keys(NodeId[] nodes)
     {
         ExperimentDefinition experiment = options.Experiment;
         bool verifies = nodes.Any(n => n.Role == experiment.Workload.SubmitTo
             || (n.Role == NodeRole.Validator && experiment.Crypto.Verify != VerifyAt.Ingress));
         return verifies && experiment.Crypto.Scheme != SignatureScheme.None
-            ? new TransferVerifier(_opened.Add(new AccountKeys(experiment.Crypto.Scheme, experiment.Seed)))
+            ? _opened.Add(new AccountKeys(experiment.Crypto.Scheme, experiment.Seed))
             : null;
     }
 

@@ -1,6 +1,7 @@
 using Aurigraph.Live.Intake;
 using Aurigraph.Live.Services;
 using Aurigraph.Live.Statuses;
+using Aurigraph.Live.Warming;
 using Aurigraph.Node.Archives;
 using Aurigraph.Node.Membership;
 using Aurigraph.Storage.Archives;
@@ -17,6 +18,9 @@ internal sealed class NodeView(NodeIdentity identity, NodeCounters counters, Nod
 
     /// <summary>The node's archive; null if it keeps none.</summary>
     public ArchiveFeed? Archive { get; init; }
+
+    /// <inheritdoc cref="NodeHost.Warm"/>
+    public required Task Warm { get; init; }
 
     /// <summary>Knows the voters; null unless the node is a validator.</summary>
     public VoterWatch? Members { get; init; }
@@ -37,7 +41,11 @@ internal sealed class NodeView(NodeIdentity identity, NodeCounters counters, Nod
     public NodeIdentity Identity => identity;
 
     /// <inheritdoc/>
-    public NodeReading Read() => counters.Read() with { Services = Services.Read() };
+    public NodeReading Read()
+    {
+        NodeReading reading = counters.Read() with { Services = Services.Read() };
+        return reading.IsReady && !Warm.IsCompleted ? reading with { IsReady = false, NotReady = WarmUp.Reason } : reading;
+    }
 
     /// <inheritdoc/>
     public IReadOnlyList<ArchiveGap>? FindArchiveGaps() => Archive?.FindGaps();

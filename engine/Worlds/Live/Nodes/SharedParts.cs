@@ -11,5 +11,6 @@ namespace Aurigraph.Live.Nodes;
 /// <param name="Verifier">Checks signatures; null if transactions are not signed.</param>
 /// <param name="Membership">The process as a member of the cluster.</param>
 /// <param name="Usage">Records what the nodes use; null without journals.</param>
+/// <param name="Warm">Completes when the nodes may report that they are ready.</param>
 internal sealed record SharedParts(
-    ProcessBudget Budget, ThreadedCompute Compute, TransferVerifier? Verifier, ClusterMembership Membership, UsageSampler? Usage);
+    ProcessBudget Budget, ThreadedCompute Compute, TransferVerifier? Verifier, ClusterMembership Membership, UsageSampler? Usage, Task Warm);

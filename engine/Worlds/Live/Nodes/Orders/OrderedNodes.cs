@@ -84,6 +84,8 @@ public sealed class OrderedNodes : IAsyncDisposable
         {
             await _host.StartAsync(node).ConfigureAwait(false);
             _answer($"{node} {RunLines.Up}");
+            if (_options.OwnsProcess)
+                _ = _host.Warm.ContinueWith(_ => _answer($"{node} {RunLines.Warm}"), TaskScheduler.Default);
         }
         catch (Exception refused) when (NodeHost.IsRefusal(refused))
         {

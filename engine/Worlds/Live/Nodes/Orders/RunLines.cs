@@ -13,6 +13,9 @@ public static class RunLines
     /// <summary>The node has started.</summary>
     public const string Up = "up";
 
+    /// <summary>The process of the node has warmed up. It follows <see cref="Up"/>.</summary>
+    public const string Warm = "warm";
+
     /// <summary>The node did not start. The rest of the line says why, and what to do.</summary>
     public const string Refused = "refused";
 
