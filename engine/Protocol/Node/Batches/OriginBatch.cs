@@ -59,6 +59,18 @@ public sealed class OriginBatch(IReadOnlyList<TransactionGroup> groups, int coun
         Digest = BatchDigest.Of(content.Span);
     }
 
+    /// <summary>Points each group at its bytes in the assembled body, so that the node does not hold them twice until the batch is final.
+    /// Only for the node's loop, on which others read the groups.</summary>
+    internal void ShareBody()
+    {
+        ReadOnlyMemory<byte> rest = Payload.Content;
+        for (int i = 0; !rest.IsEmpty && i < Groups.Count; i++)
+        {
+            Groups[i].Content = rest[..Groups[i].Content.Length];
+            rest = rest[Groups[i].Content.Length..];
+        }
+    }
+
     /// <summary>Counts the batches that a business node closed since it started, from 1.</summary>
     public long Number { get; internal set; }
 

@@ -42,7 +42,7 @@ public sealed class TransactionGroup
     public ReadOnlySpan<long> Scheduled => _scheduled;
 
     /// <summary>The concatenated transactions; empty if they are not materialised.</summary>
-    public ReadOnlyMemory<byte> Content { get; }
+    public ReadOnlyMemory<byte> Content { get; internal set; }
 
     /// <summary>The size and the kind of each transaction; may be empty if all are plain transfers.</summary>
     public ReadOnlyMemory<TransactionShape> Shapes { get; init; }

@@ -70,6 +70,7 @@ internal sealed class BatchingActor(NodeSettings settings, NodePorts ports, IAct
         digested.Batch.ClosedAt = ports.Clock.Now;
         digested.Batch.Number = ++_closed;
         ports.Probe.On(new BatchClosed(settings.Self, digested.Batch, digested.Cause));
+        digested.Batch.ShareBody();
         origin.Tell(digested.Batch);
     }
 

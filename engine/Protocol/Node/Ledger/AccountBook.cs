@@ -1,3 +1,4 @@
+using System.Runtime.CompilerServices;
 using System.Runtime.InteropServices;
 using Aurigraph.Node.Calls;
 using Aurigraph.Node.Transactions;
@@ -12,6 +13,8 @@ public sealed class AccountBook : IBalanceAccess
 {
     /// <summary>Number of balances in a page.</summary>
     public const int PageSize = 512;
+
+    private const int FetchedAtOnce = 128;
 
     private readonly FreezableWords _words;
     private readonly bool[] _changed;
@@ -118,14 +121,18 @@ public sealed class AccountBook : IBalanceAccess
     /// <param name="size">Size of one transaction in bytes.</param>
     /// <param name="failed">Receives the positions of those that had no effect.</param>
     /// <returns>Number of transactions that had an effect.</returns>
-    public int Apply(ReadOnlySpan<byte> content, int size, ICollection<int>? failed = null)
+    public int Apply(ReadOnlySpan<byte> content, int size, ICollection<int>? failed = null) =>
+        Apply(new BatchHeads().Read(content, size).All, failed);
+
+    /// <summary>The same for transfers that are already decoded.</summary>
+    internal int Apply(ReadOnlySpan<Transfer> transfers, ICollection<int>? failed)
     {
         int effective = 0;
-        var transfers = new TransferReader(content, size);
-        for (int i = 0; transfers.TryRead(out Transfer transfer); i++)
+        for (int i = 0; i < transfers.Length; i++)
         {
-            FetchBalances(transfers.NewBlock);
-            if (Apply(transfer))
+            if (i % FetchedAtOnce == 0)
+                FetchBalances(BlockAt(transfers, i));
+            if (Apply(transfers[i]))
                 effective++;
             else
                 failed?.Add(i);
@@ -176,19 +183,43 @@ public sealed class AccountBook : IBalanceAccess
         Load((long)page * PageSize, MemoryMarshal.Cast<byte, long>(bytes));
     }
 
-    /// <summary>Like <see cref="FetchBalances"/>, for the nonces of the payers.</summary>
-    internal void FetchNonces(ReadOnlySpan<Transfer> transfers)
+    /// <summary>Calls <see cref="UseNonce"/> for each transfer in order, and stores the results.</summary>
+    internal void UseNonces(ReadOnlySpan<Transfer> transfers, Span<NonceStatus> statuses)
     {
-        foreach (ref readonly Transfer transfer in transfers)
-            _fetched += (ulong)transfer.From < (ulong)Settings.Count ? _words[Settings.Count + (2 * transfer.From)] : 0;
+        for (int i = 0; i < transfers.Length; i++)
+        {
+            if (i % FetchedAtOnce == 0)
+                FetchNonces(BlockAt(transfers, i));
+            statuses[i] = UseNonce(transfers[i]);
+        }
     }
 
-    /// <summary>Millions of accounts miss the processor's caches. In a loop that only reads, it waits for many of them at once.</summary>
+    private static ReadOnlySpan<Transfer> BlockAt(ReadOnlySpan<Transfer> transfers, int first) =>
+        transfers.Slice(first, Math.Min(FetchedAtOnce, transfers.Length - first));
+
+    /// <summary>Like <see cref="FetchBalances"/>, for the nonces of the payers.</summary>
+    private void FetchNonces(ReadOnlySpan<Transfer> transfers)
+    {
+        ReadOnlySpan<long> nonces = _words.Current[(int)Settings.Count..];
+        long sum = 0;
+        foreach (ref readonly Transfer transfer in transfers)
+            sum += WordOrZero(nonces, 2 * (int)transfer.From);
+        _fetched += sum;
+    }
+
+    /// <summary>Millions of accounts miss the processor's caches. In a short loop that only reads, it waits for many of them at
+    /// once.</summary>
     private void FetchBalances(ReadOnlySpan<Transfer> transfers)
     {
+        ReadOnlySpan<long> balances = Balances;
+        long sum = 0;
         foreach (ref readonly Transfer transfer in transfers)
-            _fetched += transfer.IsWithin(Settings) ? _words[transfer.From] ^ _words[transfer.To] : 0;
+            sum += WordOrZero(balances, (int)transfer.From) ^ WordOrZero(balances, (int)transfer.To);
+        _fetched += sum;
     }
+
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    private static long WordOrZero(ReadOnlySpan<long> words, int at) => (uint)at < (uint)words.Length ? words[at] : 0;
 
     private void Set(long account, long balance)
     {

@@ -32,6 +32,8 @@ internal sealed class BalancesInMemory(NodeId self, AccountBook accounts, IState
     {
         if (execution.Executor is { } executor)
             executor.Run(execution, accounts);
+        else if (execution.Repeated == 0)
+            accounts.Apply(execution.Heads.All, execution.Failed);
         else
             accounts.Apply(execution.Content.Span, transactionSize, execution.Failed);
     }

@@ -1,4 +1,5 @@
 using System.Buffers;
+using System.Runtime.InteropServices;
 using Aurigraph.Node.Calls;
 using Aurigraph.Node.Transactions;
 using Aurigraph.Ordering.Batches;
@@ -8,8 +9,12 @@ namespace Aurigraph.Node.Ledger;
 /// <summary>The execution of a batch, without transactions that were already executed.</summary>
 /// <param name="body">The batch.</param>
 /// <param name="size">Size of a plain transfer in bytes.</param>
-internal sealed class Execution(BatchBody body, int size)
+/// <param name="heads">The heads of the batch, which must not change until the execution ends; null to read them here.</param>
+internal sealed class Execution(BatchBody body, int size, BatchHeads? heads = null)
 {
+    /// <summary>The heads of all transactions in <see cref="Body"/>.</summary>
+    public BatchHeads Heads { get; } = heads ?? new BatchHeads().Read(body.Payload.Content.Span, size);
+
     /// <summary>The batch as it is in the log, with all transactions.</summary>
     public BatchBody Body { get; } = body;
 
@@ -61,6 +66,8 @@ internal sealed class Execution(BatchBody body, int size)
     /// <summary>Finds the deployments among the transactions that are not left out.</summary>
     public void FindDeployments()
     {
+        if (!Heads.HasMarks)
+            return;
         List<ReadOnlyMemory<byte>>? found = null;
         ReadOnlySpan<byte> all = Content.Span;
         foreach (Range range in new TransactionRanges(all, Size))
@@ -78,23 +85,19 @@ internal sealed class Execution(BatchBody body, int size)
     public void SkipUsedNonces(AccountBook accounts)
     {
         var statuses = new NonceStatus[Count];
-        var transfers = new TransferReader(Content.Span, Size);
-        for (int i = 0; transfers.TryRead(out Transfer transfer); i++)
-        {
-            accounts.FetchNonces(transfers.NewBlock);
-            statuses[i] = accounts.UseNonce(transfer);
-        }
+        accounts.UseNonces(Heads.All, statuses);
         Nonces = statuses;
-        if (Array.Exists(statuses, s => s != NonceStatus.New))
+        if (MemoryMarshal.AsBytes(statuses.AsSpan()).ContainsAnyExcept((byte)NonceStatus.New))
             Skip(null, statuses);
     }
 
     private void Skip(RecentTransfers? recent, NonceStatus[]? statuses)
     {
         ReadOnlySpan<byte> all = Body.Payload.Content.Span;
-        var transfers = new TransferReader(all, Size);
-        for (int i = 0; transfers.TryRead(out Transfer transfer); i++)
+        ReadOnlySpan<Transfer> transfers = Heads.All;
+        for (int i = 0; i < transfers.Length; i++)
         {
+            Transfer transfer = transfers[i];
             bool isNew = recent?.TryAdd(transfer) ?? statuses![i] == NonceStatus.New;
             if (!isNew)
                 Skipped.Add(i);

@@ -34,6 +34,9 @@ internal sealed class LedgerApplier(NodeSettings settings, NodePorts ports, IAct
     // Null until a batch has calls. A snapshot drops it for the same reason.
     private CallExecutor? _executor;
 
+    // Of the batch that is being executed. A snapshot replaces it too.
+    private BatchHeads _heads = new();
+
     // The first entry of the backlog while it waits for its body or its job; otherwise zero. A completion for another index was overtaken
     // by a snapshot.
     private LogIndex _applying;
@@ -272,7 +275,7 @@ internal sealed class LedgerApplier(NodeSettings settings, NodePorts ports, IAct
 
     private void ExecuteNow(LogIndex index, BatchBody body)
     {
-        if (Prepare(body, hasCalls: false) is not { } execution)
+        if (Prepare(body) is not { } execution)
             return;
         if (_balances is not null)
             ApplyTo(_balances, _outcomes, execution);
@@ -283,9 +286,12 @@ internal sealed class LedgerApplier(NodeSettings settings, NodePorts ports, IAct
     private void Execute(LogEntry entry, ComputeJob job)
     {
         _applying = entry.Index;
+        Execution? execution = null;
         if (entry.Payload is BatchPayload { Body: { } body })
-            job = job with { Batch = body, HasCalls = HasCalls(body) };
-        Execution? execution = job.Batch is null ? null : Prepare(job.Batch, job.HasCalls);
+        {
+            execution = Prepare(body);
+            job = job with { Batch = body, HasCalls = execution is null ? HasCalls(body) : execution.Executor is not null };
+        }
         if (_balances is not null && execution is not null)
         {
             _computing = true;
@@ -299,17 +305,19 @@ internal sealed class LedgerApplier(NodeSettings settings, NodePorts ports, IAct
         (_, _) => ApplyTo(balances, outcomes, execution);
 
     /// <summary>With the user's own application, even a plain transfer must reach the executor, which fails it.</summary>
-    private bool HasCalls(BatchBody body) => settings.Application is not null || body.Reference.CallKinds.Count > 0
-        || Call.IsIn(body.Payload.Content.Span, (int)settings.Origin.TransactionBytes);
+    private bool HasCalls(BatchBody body, bool mayHaveMarks = true) =>
+        settings.Application is not null || body.Reference.CallKinds.Count > 0
+        || (mayHaveMarks && Call.IsIn(body.Payload.Content.Span, (int)settings.Origin.TransactionBytes));
 
     /// <summary>Returns null if there are neither transactions with content nor balances.</summary>
-    private Execution? Prepare(BatchBody body, bool hasCalls)
+    private Execution? Prepare(BatchBody body)
     {
         if (!body.IsMaterialised && _balances is null)
             return null;
-        var execution = new Execution(body, (int)settings.Origin.TransactionBytes)
+        int size = (int)settings.Origin.TransactionBytes;
+        var execution = new Execution(body, size, _heads.Read(body.Payload.Content.Span, size))
         {
-            Executor = hasCalls ? _executor ??= new CallExecutor(settings, ports.Compute) : null,
+            Executor = HasCalls(body, _heads.HasMarks) ? _executor ??= new CallExecutor(settings, ports.Compute) : null,
         };
         // Ordered nonces take the place of the book's memory of recent transfers.
         if (settings.Accounts is not { HasNonces: true })
@@ -324,7 +332,7 @@ internal sealed class LedgerApplier(NodeSettings settings, NodePorts ports, IAct
             execution.SkipUsedNonces(accounts);
         balances.Apply(execution);
         execution.Results = outcomes?.Follow(execution) ?? [];
-        execution.FindDeployments(); // Here, the transactions are still in the processor's cache.
+        execution.FindDeployments();
     }
 
     /// <summary>Sends the state to those who requested it, unless balances are changing.</summary>
@@ -438,7 +446,7 @@ internal sealed class LedgerApplier(NodeSettings settings, NodePorts ports, IAct
         _applying = LogIndex.Zero;
         Backlog.ForgetLookups();
         _computing = false;
-        (_outcomes, _executor) = (NewOutcomes(), null);
+        (_outcomes, _executor, _heads) = (NewOutcomes(), null, new BatchHeads());
         while (_accountReads.TryDequeue(out ReadAccount? request))
             request.Answer(null);
         List<LogEntry> dropped = [];

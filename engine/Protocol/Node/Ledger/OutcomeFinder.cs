@@ -17,12 +17,12 @@ internal sealed class OutcomeFinder(NodeId self, AccountSettings accounts, int k
     public TransferResult[] Follow(Execution execution)
     {
         bool isOwn = execution.Body.Reference.Id.Origin == self;
-        ReadOnlySpan<byte> content = execution.Body.Payload.Content.Span;
         TransferResult[] results = isOwn ? new TransferResult[execution.Count] : [];
-        var transfers = new TransferReader(content, execution.Size);
+        ReadOnlySpan<Transfer> transfers = execution.Heads.All;
         (int skipped, int failed) = (0, 0);
-        for (int i = 0; transfers.TryRead(out Transfer transfer); i++)
+        for (int i = 0; i < transfers.Length; i++)
         {
+            ref readonly Transfer transfer = ref transfers[i];
             if (TakesNext(execution.Skipped, ref skipped, i))
             {
                 if (isOwn)

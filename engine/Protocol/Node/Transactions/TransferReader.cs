@@ -1,4 +1,3 @@
-using System.Diagnostics.CodeAnalysis;
 using System.Runtime.CompilerServices;
 
 namespace Aurigraph.Node.Transactions;
@@ -24,10 +23,6 @@ internal ref struct TransferReader(ReadOnlySpan<byte> content, int size)
         transfer = hasMore ? _block[_next++] : default;
         return hasMore;
     }
-
-    /// <summary>Right after the first transfer of a block was read: the whole block. Otherwise empty.</summary>
-    [UnscopedRef]
-    public readonly ReadOnlySpan<Transfer> NewBlock => _next == 1 ? _block[.._count] : default;
 
     private bool ReadAhead()
     {

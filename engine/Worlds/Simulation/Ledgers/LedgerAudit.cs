@@ -44,7 +44,8 @@ internal sealed class LedgerAudit(Kernel kernel, ExperimentDefinition experiment
         switch (nodeEvent)
         {
             case BatchClosed { Batch: var batch }:
-                _closed[batch.Digest] = batch.Groups;
+                // The node is about to point its groups at the body. The audit keeps the bytes that the clients sent.
+                _closed[batch.Digest] = [.. batch.Groups.Select(group => group.Part(0, group.Count))];
                 break;
             case Committed committed:
                 foreach (LogEntry entry in committed.Entries.Where(entry => entry.Index.Value == _entries.Count))
