@@ -167,6 +167,8 @@ internal sealed partial class OriginDriver : IChannelEvents, IAsyncDisposable
             if (_connection != channel)
                 return;
             _connection = null;
+            foreach (Submission unfinished in _open.Values)
+                unfinished.PassFinalPlaces(_acknowledged);
             _open.Clear();
             _offers.Clear();
             long abandoned = Interlocked.Exchange(ref _openCount, 0);
@@ -209,9 +211,7 @@ internal sealed partial class OriginDriver : IChannelEvents, IAsyncDisposable
             if (first < 0 || count < 1 || first + (long)count > submission.Count)
                 throw new FormatException(
                     $"{_node} answered for {count} transactions from index {first} of a submission of {submission.Count}.");
-            submission.Open -= count;
-            if (submission.Open <= 0)
-                _open.Remove(number);
+            CountAnswered(submission, count);
             if (rejected is { } reason)
             {
                 _figures.OnRefused(reason, count);
@@ -229,5 +229,46 @@ internal sealed partial class OriginDriver : IChannelEvents, IAsyncDisposable
         Interlocked.Add(ref _openCount, -count);
         if (rejected is not null)
             Interlocked.Add(ref _refused, count);
+    }
+
+    /// <inheritdoc/>
+    public void Settle(long number, ReadOnlySpan<int> places, RejectionReason? rejected)
+    {
+        if (rejected is null)
+        {
+            Acknowledge(number, places);
+            return;
+        }
+        foreach (int place in places)
+            Settle(number, place, 1, rejected);
+    }
+
+    private void Acknowledge(long number, ReadOnlySpan<int> places)
+    {
+        lock (_gate)
+        {
+            if (!_open.TryGetValue(number, out Submission? submission))
+                return;
+            submission.FinalPlaces ??= new bool[submission.Count];
+            long[] due = new long[places.Length];
+            for (int i = 0; i < places.Length; i++)
+            {
+                submission.FinalPlaces[places[i]] = true;
+                due[i] = submission.Scheduled[places[i]];
+                submission.Answers?.OnFinal(places[i], 1);
+            }
+            _figures.OnAcknowledged(due, MonotonicClock.Instance.Now);
+            CountAnswered(submission, places.Length);
+        }
+        Interlocked.Add(ref _openCount, -places.Length);
+    }
+
+    private void CountAnswered(Submission submission, int count)
+    {
+        submission.Open -= count;
+        if (submission.Open > 0)
+            return;
+        _open.Remove(submission.Number);
+        submission.PassFinalPlaces(_acknowledged);
     }
 }

@@ -30,4 +30,20 @@ internal sealed class Submission(NodeId node, long number, ulong firstNonce, lon
 
     /// <summary>Number of transactions that are neither acknowledged nor rejected.</summary>
     public int Open { get; set; } = scheduled.Length;
+
+    /// <summary>Marks the scattered places that are final but not yet among the <see cref="Acknowledgements"/>; null if there are none.
+    /// A range for each of them would take much memory.</summary>
+    public bool[]? FinalPlaces { get; set; }
+
+    /// <summary>Moves the <see cref="FinalPlaces"/> to the acknowledgements, in as few ranges as possible.</summary>
+    public void PassFinalPlaces(Acknowledgements acknowledged)
+    {
+        ReadOnlySpan<bool> marks = FinalPlaces;
+        foreach (Range run in marks.Split(false))
+        {
+            if (marks[run].Length > 0)
+                acknowledged.Add(FirstNonce + (ulong)run.Start.Value, marks[run].Length);
+        }
+        FinalPlaces = null;
+    }
 }

@@ -1,4 +1,3 @@
-using System.Buffers;
 using System.Collections.Concurrent;
 using System.Net.Http;
 using System.Runtime.InteropServices;
@@ -25,6 +24,8 @@ internal sealed class BatchChannel(PublicEndpoint endpoint, IChannelEvents event
     private readonly ConcurrentDictionary<ulong, SentBatch>[] _open =
         [.. Enumerable.Range(0, streams).Select(_ => new ConcurrentDictionary<ulong, SentBatch>())];
 
+    // For each stream, the places of its transactions in the submission that is being dealt. The driver deals one at a time.
+    private readonly List<int>[] _places = [.. Enumerable.Range(0, streams).Select(_ => new List<int>())];
     private long _dealt;
 
     /// <summary>An empty stream ends with OK only if the node knows the call and accepts the token.</summary>
@@ -48,12 +49,14 @@ internal sealed class BatchChannel(PublicEndpoint endpoint, IChannelEvents event
                 Enqueue(batch, _dealt++);
             return;
         }
-        ReadOnlyMemory<byte>[] all =
-            Array.ConvertAll(new TransactionRanges(submission.Content.Span, Size).ToArray(), range => submission.Content[range]);
-        foreach (IGrouping<int, int> places in Enumerable.Range(0, all.Length).GroupBy(place => StreamOf(all[place].Span)))
+        Range[] ranges = new TransactionRanges(submission.Content.Span, Size).ToArray();
+        for (int place = 0; place < ranges.Length; place++)
+            _places[StreamOf(submission.Content.Span[ranges[place]])].Add(place);
+        for (int stream = 0; stream < _places.Length; stream++)
         {
-            foreach (Message batch in Cut(Pick(submission, all, [.. places])))
-                Enqueue(batch, places.Key);
+            foreach (Message batch in Cut(Pick(submission, ranges, [.. _places[stream]])))
+                Enqueue(batch, stream);
+            _places[stream].Clear();
         }
     }
 
@@ -65,16 +68,19 @@ internal sealed class BatchChannel(PublicEndpoint endpoint, IChannelEvents event
         return (int)((ulong)hash * (ulong)_open.Length >> 32);
     }
 
-    private static Message Pick(Message submission, ReadOnlyMemory<byte>[] all, int[] places)
+    private static Message Pick(Message submission, Range[] ranges, int[] places)
     {
+        ReadOnlySpan<byte> all = submission.Content.Span;
         long[] due = new long[places.Length];
-        ArrayBufferWriter<byte> content = new(places.Sum(place => all[place].Length));
-        for (int i = 0; i < places.Length; i++)
+        byte[] content = GC.AllocateUninitializedArray<byte>(places.Sum(place => ranges[place].End.Value - ranges[place].Start.Value));
+        for (int i = 0, at = 0; i < places.Length; i++)
         {
+            ReadOnlySpan<byte> transaction = all[ranges[places[i]]];
+            transaction.CopyTo(content.AsSpan(at));
+            at += transaction.Length;
             due[i] = submission.Due.Span[places[i]];
-            content.Write(all[places[i]].Span);
         }
-        return submission with { Due = due, Content = content.WrittenMemory, Places = places };
+        return submission with { Due = due, Content = content, Places = places };
     }
 
     private Task[] Start(int stream, CancellationToken ends)
@@ -126,20 +132,15 @@ internal sealed class BatchChannel(PublicEndpoint endpoint, IChannelEvents event
         SentBatch sent = open[result.Batch];
         int first = sent.First + (int)result.First;
         if (sent.Places is null)
-        {
             Events.Settle(sent.Number, first, (int)result.Count, rejected);
-        }
         else
-        {
-            for (int i = 0; i < result.Count; i++)
-                Events.Settle(sent.Number, sent.Places[first + i], 1, rejected);
-        }
+            Events.Settle(sent.Number, sent.Places.AsSpan(first, (int)result.Count), rejected);
         sent.Open -= (int)result.Count;
         if (sent.Open == 0)
             open.TryRemove(result.Batch, out _);
     }
 
-    private sealed record SentBatch(long Number, int First, IReadOnlyList<int>? Places)
+    private sealed record SentBatch(long Number, int First, int[]? Places)
     {
         public int Open { get; set; }
     }

@@ -37,6 +37,9 @@ internal interface IChannelEvents
     /// <summary>Transactions are final, or the node has rejected them for a reason.</summary>
     void Settle(long number, int first, int count, RejectionReason? rejected);
 
+    /// <summary>The same for transactions that are scattered over their submission.</summary>
+    void Settle(long number, ReadOnlySpan<int> places, RejectionReason? rejected);
+
     /// <summary>The node no longer knows a transaction, which may or may not be final.</summary>
     void Forget(long number);
 

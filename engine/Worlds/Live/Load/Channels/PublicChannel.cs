@@ -21,10 +21,13 @@ internal abstract class PublicChannel(PublicEndpoint endpoint, IChannelEvents ev
     // The driver submits no more than there is room for.
     private readonly Channel<Message>[] _waiting = [.. Enumerable.Range(0, lanes).Select(_ => Channel.CreateUnbounded<Message>())];
     private int _room = ClientTraffic.WaitingMax(endpoint.Experiment);
+    // Under overload, filling every little gap would send tiny batches, each of which costs almost as much as a full one.
+    private readonly int _roomMin =
+        Math.Min(Math.Min(perMessage, Granularity.SubmissionMax), ClientTraffic.WaitingMax(endpoint.Experiment) / 4);
     private Task _running = Task.CompletedTask;
 
     /// <inheritdoc/>
-    public int Room => Math.Max(0, Volatile.Read(ref _room));
+    public int Room => Volatile.Read(ref _room) is var room && room >= _roomMin ? room : 0;
 
     protected IChannelEvents Events => events;
 
@@ -126,5 +129,5 @@ internal abstract class PublicChannel(PublicEndpoint endpoint, IChannelEvents ev
     /// <summary>Transactions of a submission, with their due times in nanoseconds. They are consecutive from the place <c>First</c> on,
     /// unless there are <c>Places</c>: that list then has their places, from its index <c>First</c> on.</summary>
     protected readonly record struct Message(
-        long Number, int First, ReadOnlyMemory<long> Due, ReadOnlyMemory<byte> Content, IReadOnlyList<int>? Places = null);
+        long Number, int First, ReadOnlyMemory<long> Due, ReadOnlyMemory<byte> Content, int[]? Places = null);
 }
