@@ -47,6 +47,16 @@ public sealed class ProcessBudgetTests
         Container container = ScenarioReader.Read("million", changes).Experiment!.Deployment.Containers[0];
 
         Assert.Equal(size, NodeVariables.Of(container).Single(variable => variable.Key == "DOTNET_GCgen0size").Value);
+        Assert.Equal(size, NodeVariables.Of(container).Single(variable => variable.Key == "DOTNET_GCGen0MaxBudget").Value);
+    }
+
+    [Fact]
+    public void The_limit_of_the_young_generation_follows_a_size_that_is_already_set()
+    {
+        var added = NodeVariables.MissingFrom(name => name == "DOTNET_GCgen0size" ? "4000000" : null, container: null).ToDictionary();
+
+        Assert.Equal("4000000", added["DOTNET_GCGen0MaxBudget"]);
+        Assert.DoesNotContain("DOTNET_GCgen0size", added);
     }
 
     [Fact]

@@ -5,6 +5,7 @@ namespace Aurigraph.Experiment;
 public static class NodeVariables
 {
     private const string YoungName = "DOTNET_GCgen0size";
+    private const string YoungLimitName = "DOTNET_GCGen0MaxBudget";
     private const long YoungBytesPerCore = 4 << 20;
     private const long YoungBytesMax = 64 << 20;
     private const int YoungGenerationsPerLimit = 128;
@@ -31,6 +32,8 @@ public static class NodeVariables
         new("DOTNET_gcConcurrent", "0"),
         // 8 MiB of new objects between collections, so that the same memory is used again.
         new(YoungName, Hexadecimal(NodeCosts.CollectionBytes)),
+        // That is only the least size. Without this limit, it grows with the bodies that survive, up to 200 MiB.
+        new(YoungLimitName, Hexadecimal(NodeCosts.CollectionBytes)),
         // Keep memory that a collection has emptied: getting it from the system again costs a fault for each page.
         new("DOTNET_GCRetainVM", "1"),
         // 256 GiB of addresses for the heap, as without a memory limit. Under a limit the runtime reserves only a small multiple of it,
@@ -42,8 +45,16 @@ public static class NodeVariables
     ];
 
     /// <summary>The same for a process of a container.</summary>
-    public static IEnumerable<KeyValuePair<string, string>> Of(Container container) =>
-        All.Select(variable => variable.Key == YoungName ? new(YoungName, Hexadecimal(YoungBytes(container))) : variable);
+    public static IEnumerable<KeyValuePair<string, string>> Of(Container container) => WithYoung(Hexadecimal(YoungBytes(container)));
+
+    /// <summary>The variables that an environment lacks. If it sizes the young generation, the limit follows that size.</summary>
+    /// <param name="valueOf">Reads a variable of the environment; null if it is not set.</param>
+    /// <param name="container">The container of the process; null if that is not known.</param>
+    public static IEnumerable<KeyValuePair<string, string>> MissingFrom(Func<string, string?> valueOf, Container? container)
+    {
+        string young = valueOf(YoungName) ?? Hexadecimal(container is null ? NodeCosts.CollectionBytes : YoungBytes(container));
+        return WithYoung(young).Where(variable => valueOf(variable.Key) is null);
+    }
 
     /// <summary>Bytes of new objects between two collections, from 8 to 64 MiB. Each collection stops all cores, so many of them need
     /// fewer collections.</summary>
@@ -53,6 +64,9 @@ public static class NodeVariables
         long affordable = container.Memory.Bytes / YoungGenerationsPerLimit;
         return Math.Clamp(Math.Min(wanted, affordable) / container.Processes, NodeCosts.CollectionBytes, YoungBytesMax);
     }
+
+    private static IEnumerable<KeyValuePair<string, string>> WithYoung(string size) =>
+        All.Select(variable => variable.Key is YoungName or YoungLimitName ? new(variable.Key, size) : variable);
 
     private static string Hexadecimal(long number) => FormattableString.Invariant($"{number:X}");
 }

@@ -13,8 +13,10 @@ public static partial class NodeEnvironment
     /// <param name="container">Its container; null if that is not known.</param>
     public static void AddTo(IDictionary<string, string?> environment, Container? container = null)
     {
-        foreach ((string name, string value) in container is null ? NodeVariables.All : NodeVariables.Of(container))
-            environment.TryAdd(name, value);
+        foreach ((string name, string value) in NodeVariables.MissingFrom(ValueOf, container))
+            environment[name] = value;
+
+        string? ValueOf(string name) => environment.TryGetValue(name, out string? value) ? value : null;
     }
 
     /// <summary>Starts this program again with the settings, in the same process and with the same command line, if it lacks any. Call it
@@ -25,11 +27,8 @@ public static partial class NodeEnvironment
         if (!OperatingSystem.IsLinux() || Environment.ProcessPath is not { } program)
             return;
         List<string> environment = [];
-        foreach (KeyValuePair<string, string> variable in NodeVariables.All)
-        {
-            if (Environment.GetEnvironmentVariable(variable.Key) is null)
-                environment.Add($"{variable.Key}={variable.Value}");
-        }
+        foreach (KeyValuePair<string, string> variable in NodeVariables.MissingFrom(Environment.GetEnvironmentVariable, container: null))
+            environment.Add($"{variable.Key}={variable.Value}");
         if (environment.Count == 0)
             return;
         foreach (DictionaryEntry variable in Environment.GetEnvironmentVariables())
