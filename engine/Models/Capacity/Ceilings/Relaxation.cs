@@ -24,19 +24,18 @@ public static class Relaxation
         return resource switch
         {
             Resources.VerificationCpu => experiment with { Costs = costs with { VerifySignatureNs = costs.VerifySignatureNs / factor } },
-            Resources.Apply => WithFasterExecution(experiment with { Costs = FasterQueries(costs, factor) }, factor),
+            Resources.Apply => WithFasterExecution(experiment with { Costs = Cheaper(costs, factor, LimitedResources.Apply) }, factor),
             Resources.StoreMerging => experiment with { Costs =
-                Cheaper(costs, factor, NodeCost.FlushPerByte) with { StoreMergePerByteNs = costs.StoreMergePerByteNs / factor } },
+                Cheaper(costs, factor, LimitedResources.Merging) with { StoreMergePerByteNs = costs.StoreMergePerByteNs / factor } },
             Resources.SerialSection => experiment with { Costs = costs
                 with { SerialPerTransactionNs = costs.SerialPerTransactionNs / factor, SerialPerCopyNs = costs.SerialPerCopyNs / factor } },
             Resources.EventLoop or Resources.StreamLoop => experiment with { Costs = FasterLoop(costs, factor) },
             Resources.LogWriter or Resources.ArchiveWriter =>
-                Disks(experiment with { Costs = Cheaper(costs, factor, NodeCost.WritePerByte) }, factor),
-            Resources.Checkpoints when experiment.Storage.WritesWholeCheckpoints => experiment with { Costs = Cheaper(
-                costs, factor, NodeCost.CheckpointConstant, NodeCost.CheckpointCopyPerByte, NodeCost.WritePerByte, NodeCost.SyncCpu) },
+                Disks(experiment with { Costs = Cheaper(costs, factor, LimitedResources.LogWriter) }, factor),
+            Resources.Checkpoints when experiment.Storage.WritesWholeCheckpoints => experiment with { Costs = Cheaper(costs, factor, LimitedResources.WholeCheckpoints) },
             Resources.Checkpoints => experiment with { Costs =
-                Cheaper(costs, factor, NodeCost.CheckpointConstant, NodeCost.CheckpointPerByte, NodeCost.StoreWritePerAccount) },
-            Resources.Gateway => experiment with { Costs = Cheaper(costs, factor, NodeCost.GatewayPerRequest, NodeCost.GatewayPerByte) },
+                Cheaper(costs, factor, LimitedResources.IncrementalCheckpoints) },
+            Resources.Gateway => experiment with { Costs = Cheaper(costs, factor, LimitedResources.Gateways) },
             Resources.AdmissionCpu => Cores(experiment, factor, c => c.Role == experiment.Workload.SubmitTo),
             Resources.ValidatorCpu => Cores(experiment, factor, c => c.Role == NodeRole.Validator),
             Resources.BusinessCpu => Cores(experiment, factor, c => c.Role == NodeRole.Business),
@@ -126,8 +125,7 @@ public static class Relaxation
     };
 
     private static CostTable FasterLoop(CostTable costs, double factor) =>
-        Cheaper(FasterQueries(costs, factor), factor, NodeCost.Submission, NodeCost.BatchConstant, NodeCost.EntryConstant,
-            NodeCost.Collection, NodeCost.LookUpPerAccount, NodeCost.CheckpointCopyPerByte, NodeCost.StatusPerTransaction) with
+        Cheaper(costs, factor, LimitedResources.EventLoop) with
         {
             MessageConstantNs = costs.MessageConstantNs / factor,
             MessagePerByteNs = costs.MessagePerByteNs / factor,
@@ -145,11 +143,11 @@ public static class Relaxation
         Workload = experiment.Workload with { Mix = experiment.Workload.Mix?.OnCoresOfSpeed(factor) },
     };
 
-    private static CostTable FasterQueries(CostTable costs, double factor) =>
-        Cheaper(costs, factor, NodeCost.QueryPerAccount, NodeCost.QueryPerFrame, NodeCost.QueryPerRequest);
-
-    private static CostTable Cheaper(CostTable costs, double factor, params NodeCost[] which) =>
-        costs with { Node = which.Aggregate(costs.Node, (node, cost) => node.With(cost, node.Of(cost) / factor)) };
+    private static CostTable Cheaper(CostTable costs, double factor, LimitedResources resource)
+    {
+        NodeCost[] limiting = NodeCostKey.Where(key => key.Limits.HasFlag(resource));
+        return costs with { Node = limiting.Aggregate(costs.Node, (node, cost) => node.With(cost, node.Of(cost) / factor)) };
+    }
 
     private static CostTable FasterDisk(CostTable costs, double factor) => costs with
     {

@@ -3,40 +3,29 @@ namespace Aurigraph.Experiment;
 /// <summary>Says which costs only the clients of some protocols cause.</summary>
 public static class ClientCosts
 {
-    private static readonly NodeCost[] OfAll =
-        [NodeCost.RequestWakeUp, NodeCost.ColdRequest, NodeCost.DriverWakeUp, NodeCost.GatewayPerRequest, NodeCost.GatewayPerByte];
-    private static readonly NodeCost[] OfSingles = [NodeCost.UncompiledPerRequest, NodeCost.StatusPerTransaction, NodeCost.MemoryPerStatus];
-    private static readonly NodeCost[] OfTls = [NodeCost.TlsPerRequest, NodeCost.TlsPerByte];
-
     /// <summary>The costs of any public protocol, and of queries.</summary>
-    public static IReadOnlyList<NodeCost> All { get; } =
-        [.. Enum.GetValues<ClientProtocol>().SelectMany(protocol => Of(protocol, usesTls: true).Concat(OfQueries(protocol))).Distinct()];
+    public static IReadOnlyList<NodeCost> All { get; } = NodeCostKey.Where(key => key.CausedBy != CostCauses.None);
 
     /// <summary>The further costs of queries in a protocol.</summary>
-    public static IReadOnlyList<NodeCost> OfQueries(ClientProtocol protocol)
+    public static IReadOnlyList<NodeCost> OfQueries(ClientProtocol protocol) => CausedBy(protocol switch
     {
-        NodeCost[] own = protocol switch
-        {
-            ClientProtocol.Driver => [NodeCost.QueryPerFrame],
-            ClientProtocol.Http => [NodeCost.QueryPerRequest, NodeCost.HttpPerQuery],
-            _ => [NodeCost.QueryPerRequest, NodeCost.GrpcPerQuery, NodeCost.GrpcPerAccount, NodeCost.AllocationPerGrpc,
-                NodeCost.DriverPerGrpc],
-        };
-        return [NodeCost.QueryPerAccount, .. own, NodeCost.DriverPerQuery];
-    }
+        ClientProtocol.Driver => CostCauses.DriverQueries,
+        ClientProtocol.Http => CostCauses.HttpQueries,
+        _ => CostCauses.GrpcQueries,
+    });
 
-    /// <summary>The costs of one protocol; none for that of the load driver.</summary>
+    /// <summary>The costs of one protocol; none for the load driver's own.</summary>
     public static IReadOnlyList<NodeCost> Of(ClientProtocol protocol, bool usesTls)
     {
-        NodeCost[] own = protocol switch
+        CostCauses tls = usesTls ? CostCauses.Tls : CostCauses.None;
+        return CausedBy(protocol switch
         {
-            ClientProtocol.Http =>
-                [NodeCost.HttpPerTransaction, NodeCost.HttpPerByte, NodeCost.AllocationPerHttp, NodeCost.DriverPerHttp, .. OfSingles],
-            ClientProtocol.Grpc =>
-                [NodeCost.GrpcPerTransaction, NodeCost.GrpcPerByte, NodeCost.AllocationPerGrpc, NodeCost.DriverPerGrpc, .. OfSingles],
-            ClientProtocol.GrpcBatch => [NodeCost.GrpcPerBatch, NodeCost.GrpcPerByte, NodeCost.DriverPerGrpcBatch],
-            _ => [],
-        };
-        return own.Length == 0 ? [] : [.. own, .. OfAll, .. usesTls ? OfTls : []];
+            ClientProtocol.Http => CostCauses.Http | tls,
+            ClientProtocol.Grpc => CostCauses.Grpc | tls,
+            ClientProtocol.GrpcBatch => CostCauses.GrpcBatch | tls,
+            _ => CostCauses.None,
+        });
     }
+
+    private static NodeCost[] CausedBy(CostCauses causes) => NodeCostKey.Where(key => (key.CausedBy & causes) != CostCauses.None);
 }

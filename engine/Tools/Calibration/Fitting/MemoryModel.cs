@@ -8,8 +8,8 @@ namespace Aurigraph.Calibration.Fitting;
 internal sealed class MemoryModel
 {
     /// <summary>For each cost of memory, a table in which it is 1 and all others are 0. Its price of a footprint is the count.</summary>
-    private static readonly (CostKey Cost, NodeCosts Alone)[] Probes = [.. Enum.GetValues<NodeCost>()
-        .Where(cost => cost >= NodeCost.MemoryPerProcess).Select(cost => ((CostKey)cost, NodeCosts.None.With(cost, 1)))];
+    private static readonly (CostKey Cost, NodeCosts Alone)[] Probes = [.. NodeCostKey.Where(key => key.Payer == CostPayer.ResidentSet)
+        .Select(cost => ((CostKey)cost, NodeCosts.None.With(cost, 1)))];
 
     private readonly Container _container;
     private readonly NodeCosts _heapCosts;

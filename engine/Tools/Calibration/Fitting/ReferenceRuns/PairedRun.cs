@@ -26,11 +26,7 @@ internal sealed record PairedRun(ReferenceRun Live, CountedRun Counted)
         [NodeCost.IdlePerProcess, NodeCost.IdlePerNode, NodeCost.Submission, NodeCost.DriverIdle, NodeCost.DriverPerSubmission];
 
     /// <summary>Costs that the writers of log, archive and checkpoints pay, unless a loop does.</summary>
-    public static readonly CostKey[] OfWriters =
-    [
-        NodeCost.SyncCpu, NodeCost.ColdSync, NodeCost.WritePerByte, NodeCost.CheckpointConstant, NodeCost.CheckpointPerByte,
-        NodeCost.CheckpointCopyPerByte, NodeCost.StoreWritePerAccount,
-    ];
+    public static readonly CostKey[] OfWriters = [.. NodeCostKey.Where(key => key.Payer == CostPayer.Writer)];
 
     /// <summary>Whether the live nodes or the simulated ones fell behind.</summary>
     public bool IsOverloaded => Live.CommittedTps > ScaledTpsMin
