@@ -21,7 +21,7 @@ public sealed class GoldenFileTests : IDisposable
         Assert.Empty(GoldenComparison.Differences(_golden, read, null));
         Assert.Null(read.Figures["none"]);
         Assert.Equal(1.0 / 3, read.Figures["third"]);
-        Assert.Equal(_golden.Scenario, read.Scenario);
+        Assert.Equal(_golden.Shortened().Scenario, read.Scenario);
         Assert.Equal(["small.golden.json"], _folder.Entries);
     }
 
@@ -49,7 +49,7 @@ public sealed class GoldenFileTests : IDisposable
     [Fact]
     public void Another_schema_missing_figures_and_gaps_in_lists_are_errors()
     {
-        Damaged(g => g["schema"] = "aurigraph.sim/golden/2");
+        Damaged(g => g["schema"] = "aurigraph.sim/golden/3");
         Damaged(g => g["figures"] = new JsonObject());
         Damaged(g => g["scenario"]!.AsArray().Add((JsonNode?)null));
         Damaged(g => g["blocks"]!.AsArray().Add((JsonNode?)null));

@@ -10,7 +10,10 @@ namespace Aurigraph.History.Regression;
 public sealed record Golden
 {
     /// <summary>Current name and version of the format.</summary>
-    public const string CurrentSchema = "aurigraph.sim/golden/1";
+    public const string CurrentSchema = "aurigraph.sim/golden/2";
+
+    /// <summary>The format whose scenario has all costs. It is still read.</summary>
+    internal const string FirstSchema = "aurigraph.sim/golden/1";
 
     /// <summary>Name and version of the format of this file.</summary>
     public required string Schema { get; init; }
@@ -24,6 +27,10 @@ public sealed record Golden
     /// <summary>Name and version of the user's application, such as <c>smallbank version 1</c>; null for the built-in one.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public string? Application { get; init; }
+
+    /// <summary>Names the reference cost table whose lines <see cref="Scenario"/> leaves out; null if it leaves out none.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? ReferenceCosts { get; init; }
 
     /// <summary>Hash of the whole trace.</summary>
     public required string TraceHash { get; init; }
@@ -49,6 +56,14 @@ public sealed record Golden
         Scenario = resolvedYaml.TrimEnd().Split('\n'),
         Blocks = [.. run.Blocks.Select(GoldenBlock.Of)],
     };
+
+    /// <summary>The record as a file holds it, which names the reference cost table instead of copying it.</summary>
+    internal Golden Shortened()
+    {
+        string[] own = [.. ReferenceCostLines.RemoveFrom(Scenario)];
+        return own.Length == Scenario.Count ? this
+            : this with { Schema = CurrentSchema, Scenario = own, ReferenceCosts = ReferenceCostLines.TableName };
+    }
 
     private static SortedDictionary<string, double?> KeyFigures(RunResult result) => new(StringComparer.Ordinal)
     {

@@ -23,7 +23,7 @@ public static class GoldenComparison
         return
         [
             .. Origin(stored, now),
-            .. listsKeys ? Keys(stored.Scenario, now.Scenario) : [],
+            .. listsKeys ? Keys(stored, now) : [],
             .. figures,
             .. tolerance is null ? FirstBlock(stored.Blocks, now.Blocks) : [],
         ];
@@ -52,6 +52,8 @@ public static class GoldenComparison
         {
             yield return $"recorded by commit {stored.Commit}, this is commit {now.Commit}";
         }
+        if (stored.ReferenceCosts is { } table && table != ReferenceCostLines.TableName)
+            yield return $"reference cost table: was {table}, is {ReferenceCostLines.TableName}";
     }
 
     private static IEnumerable<string> Figures(Golden stored, Golden now, double tolerance)
@@ -78,10 +80,12 @@ public static class GoldenComparison
         return Math.Abs(a - b) <= tolerance * Math.Abs(b);
     }
 
-    private static IEnumerable<string> Keys(IReadOnlyList<string> stored, IReadOnlyList<string> now)
+    private static IEnumerable<string> Keys(Golden stored, Golden now)
     {
-        SortedDictionary<string, string> before = ResolvedKeys.Of(stored);
-        SortedDictionary<string, string> after = ResolvedKeys.Of(now);
+        SortedDictionary<string, string> before = ResolvedKeys.Of(stored.Scenario);
+        SortedDictionary<string, string> after = ResolvedKeys.Of(now.Scenario);
+        if (stored.ReferenceCosts is { } table)
+            ReferenceCostLines.Restore(before, table, after);
         foreach (string key in before.Keys.Union(after.Keys).Order(StringComparer.Ordinal))
         {
             string? old = before.GetValueOrDefault(key);

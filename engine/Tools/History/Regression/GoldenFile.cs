@@ -38,7 +38,7 @@ public static class GoldenFile
     /// <summary>Writes a golden file. An existing one is replaced atomically.</summary>
     /// <exception cref="GoldenFileException">It cannot be written.</exception>
     public static void Write(string path, Golden golden) =>
-        Guard(path, () => AtomicFile.Replace(path, JsonSerializer.Serialize(golden, Options) + "\n"));
+        Guard(path, () => AtomicFile.Replace(path, JsonSerializer.Serialize(golden.Shortened(), Options) + "\n"));
 
     /// <summary>Reads a golden file.</summary>
     /// <exception cref="GoldenFileException">The file does not exist or is not a golden file.</exception>
@@ -47,7 +47,7 @@ public static class GoldenFile
         try
         {
             Golden? golden = JsonSerializer.Deserialize<Golden>(InputFile.ReadText(path, BytesMax), Options);
-            if (golden is { Schema: Golden.CurrentSchema } && IsWhole(golden))
+            if (golden is { Schema: Golden.CurrentSchema or Golden.FirstSchema } && IsWhole(golden))
                 return golden;
             throw new GoldenFileException($"{path} is not a golden file of schema {Golden.CurrentSchema}; " +
                 $"record it again with `{ProgramName.Text} record`.");

@@ -1,0 +1,46 @@
+using Aurigraph.History.Regression;
+using Aurigraph.Runs.Tests;
+using Aurigraph.Scenarios;
+
+namespace Aurigraph.History.Tests.Regression;
+
+public class NamedCostsTests
+{
+    private const string OwnCost = "costs={ wakeUp: 99us }";
+
+    [Fact]
+    public void A_golden_file_holds_only_the_costs_that_differ_from_the_reference_table()
+    {
+        Golden stored = Of(OwnCost).Shortened();
+
+        Assert.NotNull(stored.ReferenceCosts);
+        Assert.Equal(["costs.name", "costs.wakeUp"],
+            ResolvedKeys.Of(stored.Scenario).Keys.Where(key => key.StartsWith("costs.", StringComparison.Ordinal)));
+    }
+
+    [Theory]
+    [InlineData("seed=1", OwnCost)]
+    [InlineData(OwnCost, "seed=1")]
+    [InlineData("seed=1", "seed=2")]
+    public void A_file_that_names_the_table_shows_the_same_differences_as_one_that_copies_it(string before, string after)
+    {
+        IReadOnlyList<string> expected = GoldenComparison.Differences(Of(before), Of(after), null);
+
+        Assert.NotEmpty(expected);
+        Assert.Equal(expected, GoldenComparison.Differences(Of(before).Shortened(), Of(after), null));
+    }
+
+    [Fact]
+    public void Another_reference_table_is_named_only_if_the_results_differ()
+    {
+        Golden stored = Of("seed=1").Shortened() with { ReferenceCosts = "2020-01-01 00000000" };
+
+        Assert.Empty(GoldenComparison.Differences(stored, Of("seed=1"), null));
+        IReadOnlyList<string> differences = GoldenComparison.Differences(stored, Of(OwnCost), null);
+        Assert.StartsWith("reference cost table: was 2020-01-01 00000000, is ", differences[0], StringComparison.Ordinal);
+        Assert.Contains("key costs.wakeUp: was as in the reference table, is 99us", differences);
+    }
+
+    private static Golden Of(string setting) =>
+        Golden.Of(SmallRun.Run, ScenarioReader.Read("quickstart", [setting]).ResolvedYaml) with { TraceHash = setting };
+}
