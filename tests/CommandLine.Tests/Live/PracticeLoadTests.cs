@@ -36,7 +36,11 @@ public class PracticeLoadTests
             schema: aurigraph.sim/1
             name: alone
             deployment: { containers: [ { role: validator, cores: 2, memory: 1GB } ] }
-            workload: { accounts: { count: 1000 }, client: { protocol: http }, stages: [ { rate: 1/s, for: rest } ] }
+            workload:
+              submitTo: validator
+              accounts: { count: 1000 }
+              client: { protocol: http }
+              stages: [ { rate: 1/s, for: rest } ]
             """);
         CommandProcess process = network.Start(containers[0], "alone.yaml");
 

@@ -32,7 +32,8 @@ public static class Relaxation
             Resources.EventLoop or Resources.StreamLoop => experiment with { Costs = FasterLoop(costs, factor) },
             Resources.LogWriter or Resources.ArchiveWriter =>
                 Disks(experiment with { Costs = Cheaper(costs, factor, LimitedResources.LogWriter) }, factor),
-            Resources.Checkpoints when experiment.Storage.WritesWholeCheckpoints => experiment with { Costs = Cheaper(costs, factor, LimitedResources.WholeCheckpoints) },
+            Resources.Checkpoints when experiment.Storage.WritesWholeCheckpoints =>
+                experiment with { Costs = Cheaper(costs, factor, LimitedResources.WholeCheckpoints) },
             Resources.Checkpoints => experiment with { Costs =
                 Cheaper(costs, factor, LimitedResources.IncrementalCheckpoints) },
             Resources.Gateway => experiment with { Costs = Cheaper(costs, factor, LimitedResources.Gateways) },

@@ -13,4 +13,5 @@ namespace Aurigraph.Live.Nodes;
 /// <param name="Usage">Records what the nodes use; null without journals.</param>
 /// <param name="Warm">Completes when the nodes may report that they are ready.</param>
 internal sealed record SharedParts(
-    ProcessBudget Budget, ThreadedCompute Compute, TransferVerifier? Verifier, ClusterMembership Membership, UsageSampler? Usage, Task Warm);
+    ProcessBudget Budget, ThreadedCompute Compute, TransferVerifier? Verifier, ClusterMembership Membership, UsageSampler? Usage,
+    Task Warm);
