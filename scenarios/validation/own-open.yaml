@@ -1,4 +1,4 @@
-# The scenario of the live throughput in docs/trust/measurements.md. Its costs are those of the node of commit cbf01661; no table uses them.
+# A small network under an open load. Its costs are those of the node of commit cbf01661; no table uses them.
 # Four validators and a business node, each a process, on the two cores of one machine, with an open load
 # of 250 B transactions without signatures. The driver of the load is left out: it takes a part of the cores that is not documented for this machine.
 #
