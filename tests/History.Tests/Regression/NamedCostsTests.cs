@@ -30,6 +30,22 @@ public class NamedCostsTests
         Assert.Equal(expected, GoldenComparison.Differences(Of(before).Shortened(), Of(after), null));
     }
 
+    [Theory]
+    [InlineData("seed=1")]
+    [InlineData(OwnCost)]
+    [InlineData("costs={ verifySignature: { ed25519: 1us } }")]
+    [InlineData("costs=unknown-disk")]
+    [InlineData("costs=free")]
+    [InlineData("workload.client.protocol=http")]
+    public void The_lines_of_a_golden_file_resolve_to_the_recorded_scenario(string setting)
+    {
+        Golden whole = Of(setting);
+
+        ScenarioReading read = ScenarioReader.ReadText(string.Join('\n', whole.Shortened().Scenario), "golden");
+
+        Assert.Equal(whole.Scenario, read.ResolvedYaml.TrimEnd().Split('\n'));
+    }
+
     [Fact]
     public void Another_reference_table_is_named_only_if_the_results_differ()
     {

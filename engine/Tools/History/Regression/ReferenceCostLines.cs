@@ -22,16 +22,22 @@ internal static class ReferenceCostLines
     public static string TableName =>
         $"{Table.Date} {Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(Text)))[..DigestLength]}";
 
-    /// <summary>Returns the lines of a resolved scenario without the copied ones.</summary>
-    public static IEnumerable<string> RemoveFrom(IEnumerable<string> scenario)
+    /// <summary>Returns the lines of a resolved scenario without the copied ones. They still read as the same scenario, because a table
+    /// takes its missing costs from the reference table. A table that is not based on that one stays whole.</summary>
+    public static IEnumerable<string> RemoveFrom(IReadOnlyList<string> scenario)
     {
-        bool isInSection = false;
-        foreach (string line in scenario)
-        {
-            isInSection = line.StartsWith(' ') ? isInSection : line == Section;
-            if (!isInSection || line.EndsWith(':') || !Lines.Contains(line))
-                yield return line;
-        }
+        int start = scenario.TakeWhile(line => line != Section).Count() + 1;
+        string[] costs = [.. scenario.Skip(start).TakeWhile(line => line.StartsWith(' '))];
+        bool isBasedOnReference = costs.Intersect(Lines).Any(line => line.StartsWith("  kernel:", StringComparison.Ordinal));
+        if (!isBasedOnReference)
+            return scenario;
+        return [.. scenario.Take(start), .. costs.Where(IsOwn), .. scenario.Skip(start + costs.Length)];
+
+        // The head of a group stays if a line of the group does.
+        bool IsOwn(string line, int at) =>
+            costs.Skip(at + 1).TakeWhile(next => IndentOf(next) > IndentOf(line)).Append(line).Except(Lines).Any();
+
+        static int IndentOf(string line) => line.Length - line.TrimStart().Length;
     }
 
     /// <summary>Gives the keys of a golden file the costs that it has left out, as far as a new run has them too.</summary>
