@@ -9,6 +9,9 @@ namespace Aurigraph.Node.Tests.Ledger;
 
 public sealed class OrderedNonceTests
 {
+    // A ledger uses one for all its batches, too.
+    private readonly BatchHeads _heads = new();
+
     private static readonly AccountSettings Accounts = new(1_000, 1_000_000) { HasNonces = true };
 
     [Fact]
@@ -95,7 +98,7 @@ public sealed class OrderedNonceTests
         Assert.Equal([1, 2], node.Probe.All<BatchClosed>().SelectMany(c => c.Batch.Groups).Select(g => g.Count));
     }
 
-    private static Execution Execute(AccountBook book, params Transfer[] transfers)
+    private Execution Execute(AccountBook book, params Transfer[] transfers)
     {
         byte[] content = new byte[transfers.Length * Transfer.MinSize];
         for (int i = 0; i < transfers.Length; i++)
@@ -103,10 +106,10 @@ public sealed class OrderedNonceTests
         return Execute(book, content);
     }
 
-    private static Execution Execute(AccountBook book, byte[] content)
+    private Execution Execute(AccountBook book, byte[] content)
     {
         var body = new BatchBody(Given.Reference(Given.B1, 1, bytes: content.Length), new Payload(content.Length, content));
-        var execution = new Execution(body, Transfer.MinSize);
+        var execution = new Execution(body, Transfer.MinSize, _heads.Read(content, Transfer.MinSize));
         execution.SkipUsedNonces(book);
         book.Apply(execution.Content.Span, Transfer.MinSize, execution.Failed);
         return execution;

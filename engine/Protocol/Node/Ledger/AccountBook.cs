@@ -17,6 +17,7 @@ public sealed class AccountBook : IBalanceAccess
     private const int FetchedAtOnce = 128;
 
     private readonly FreezableWords _words;
+    private readonly BatchHeads _heads = new();
     private readonly bool[] _changed;
     private readonly List<int> _changedPages = [];
 
@@ -122,7 +123,7 @@ public sealed class AccountBook : IBalanceAccess
     /// <param name="failed">Receives the positions of those that had no effect.</param>
     /// <returns>Number of transactions that had an effect.</returns>
     public int Apply(ReadOnlySpan<byte> content, int size, ICollection<int>? failed = null) =>
-        Apply(new BatchHeads().Read(content, size).All, failed);
+        Apply(_heads.Read(content, size).All, failed);
 
     /// <summary>The same for transfers that are already decoded.</summary>
     internal int Apply(ReadOnlySpan<Transfer> transfers, ICollection<int>? failed)
