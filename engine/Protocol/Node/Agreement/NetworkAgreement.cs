@@ -51,9 +51,7 @@ public sealed class NetworkAgreement : IChore
             Late = settings.Mix is null ? [] : settings.Joining,
         };
         _stored = folder.Versions;
-        // A simulation presets the founders on empty disks. Its network is still new, and need not wait for late validators.
-        bool startsWithoutLate = _rules.Late.Count > 0 && ports.Log.DiskGeneration.Founders is [] && ports.Log.Recover().State is null;
-        _wasFounded = settings.IsValidator && ports.Log.DiskGeneration.IsFounded && !startsWithoutLate;
+        _wasFounded = settings.IsValidator && ports.Log.DiskGeneration.IsFounded;
         LearnFounders();
         history.Changed += Wake;
     }
