@@ -34,6 +34,22 @@ public sealed class MixRunTests
         Assert.True(result.Batches.ClosedBy.Bytes > 0);
     }
 
+    [Fact]
+    public void Calls_do_not_wait_for_a_validator_that_joins_later()
+    {
+        RunResult result = Given.Result("""
+            duration: 4s
+            warmup: 1s
+            deployment: { containers: [ { role: validator, count: 4, cores: 2, memory: 1GB }, { role: business, cores: 2, memory: 1GB } ] }
+            consensus: { electionTimeout: 250ms }
+            simulation: { detail: full }
+            faults: [ { at: 4s, join: validator-4 } ]
+            workload: { accounts: { count: 50 }, stages: [ { rate: 20/s, for: rest } ], mix: [ { name: c, share: 100%, cpu: 5us } ] }
+            """);
+
+        Assert.InRange(result.Finality.P95.GetValueOrDefault(), 1, 500);
+    }
+
     [Theory]
     [InlineData("validator-1", false)]
     [InlineData("validator-1 business-1", true)]

@@ -51,7 +51,9 @@ public sealed class NetworkAgreement : IChore
             Late = settings.Mix is null ? [] : settings.Joining,
         };
         _stored = folder.Versions;
-        _wasFounded = settings.IsValidator && ports.Log.DiskGeneration.IsFounded;
+        // A simulation presets the founders on empty disks. Its network is still new, and need not wait for late validators.
+        bool startsWithoutLate = _rules.Late.Count > 0 && ports.Log.DiskGeneration.Founders is [] && ports.Log.Recover().State is null;
+        _wasFounded = settings.IsValidator && ports.Log.DiskGeneration.IsFounded && !startsWithoutLate;
         LearnFounders();
         history.Changed += Wake;
     }

@@ -25,7 +25,7 @@ internal sealed class DrawnDiskFaults(Swarm swarm, Outline outline)
             }
         }
         // Only an archive that has filled some segments can lose them to a wrong date.
-        if (outline.HasDiskFaults && outline.Slim.Nodes > 0 && swarm.Chance("late date", 0.5))
+        if (outline.IsFull && outline.Slim.Nodes > 0 && swarm.Chance("late date", 0.8))
             faults.Add($"{{ at: {outline.LoadMs - 600}ms, clock: slim-1, ahead: 31d, for: 500ms }}");
         return [.. faults, .. CutsWhileWriting()];
     }
