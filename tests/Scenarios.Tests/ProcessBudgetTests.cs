@@ -47,7 +47,18 @@ public sealed class ProcessBudgetTests
         Container container = ScenarioReader.Read("million", changes).Experiment!.Deployment.Containers[0];
 
         Assert.Equal(size, NodeVariables.Of(container).Single(variable => variable.Key == "DOTNET_GCgen0size").Value);
-        Assert.Equal(size, NodeVariables.Of(container).Single(variable => variable.Key == "DOTNET_GCGen0MaxBudget").Value);
+    }
+
+    [Theory]
+    [InlineData("128MiB", "800000")]
+    [InlineData("512MiB", "2000000")]
+    [InlineData("64GB", "4000000")]
+    public void The_young_generation_grows_to_a_sixteenth_of_the_memory_and_at_most_to_64_MiB(string memory, string limit)
+    {
+        string[] changes = ["deployment.containers[0].cores=2", $"deployment.containers[0].memory={memory}"];
+        Container container = ScenarioReader.Read("quickstart", changes).Experiment!.Deployment.Containers[0];
+
+        Assert.Equal(limit, NodeVariables.Of(container).Single(variable => variable.Key == "DOTNET_GCGen0MaxBudget").Value);
     }
 
     [Fact]

@@ -9,6 +9,7 @@ public static class NodeVariables
     private const long YoungBytesPerCore = 4 << 20;
     private const long YoungBytesMax = 64 << 20;
     private const int YoungGenerationsPerLimit = 128;
+    private const int GrownGenerationsPerLimit = 16;
 
     /// <summary>Names and values for a small or unknown container, in a fixed order.</summary>
     public static IReadOnlyList<KeyValuePair<string, string>> All { get; } =
@@ -45,15 +46,17 @@ public static class NodeVariables
     ];
 
     /// <summary>The same for a process of a container.</summary>
-    public static IEnumerable<KeyValuePair<string, string>> Of(Container container) => WithYoung(Hexadecimal(YoungBytes(container)));
+    public static IEnumerable<KeyValuePair<string, string>> Of(Container container) =>
+        WithYoung(Hexadecimal(YoungBytes(container)), Hexadecimal(GrownYoungBytes(container)));
 
     /// <summary>The variables that an environment lacks. If it sizes the young generation, the limit follows that size.</summary>
     /// <param name="valueOf">Reads a variable of the environment; null if it is not set.</param>
     /// <param name="container">The container of the process; null if that is not known.</param>
     public static IEnumerable<KeyValuePair<string, string>> MissingFrom(Func<string, string?> valueOf, Container? container)
     {
-        string young = valueOf(YoungName) ?? Hexadecimal(container is null ? NodeCosts.CollectionBytes : YoungBytes(container));
-        return WithYoung(young).Where(variable => valueOf(variable.Key) is null);
+        IEnumerable<KeyValuePair<string, string>> usual = container is null ? All : Of(container);
+        IEnumerable<KeyValuePair<string, string>> wanted = valueOf(YoungName) is { } size ? WithYoung(size, size) : usual;
+        return wanted.Where(variable => valueOf(variable.Key) is null);
     }
 
     /// <summary>Bytes of new objects between two collections, from 8 to 64 MiB. Each collection stops all cores, so many of them need
@@ -65,8 +68,18 @@ public static class NodeVariables
         return Math.Clamp(Math.Min(wanted, affordable) / container.Processes, NodeCosts.CollectionBytes, YoungBytesMax);
     }
 
-    private static IEnumerable<KeyValuePair<string, string>> WithYoung(string size) =>
-        All.Select(variable => variable.Key is YoungName or YoungLimitName ? new(variable.Key, size) : variable);
+    /// <summary>How far the young generation may grow while many bodies survive it. In a smaller one, they would move to the old
+    /// generation, whose growth costs a page fault for every 4 KB.</summary>
+    private static long GrownYoungBytes(Container container) =>
+        Math.Clamp(container.Memory.Bytes / GrownGenerationsPerLimit / container.Processes, YoungBytes(container), YoungBytesMax);
+
+    private static IEnumerable<KeyValuePair<string, string>> WithYoung(string size, string limit) =>
+        All.Select(variable => variable.Key switch
+        {
+            YoungName => new(YoungName, size),
+            YoungLimitName => new(YoungLimitName, limit),
+            _ => variable,
+        });
 
     private static string Hexadecimal(long number) => FormattableString.Invariant($"{number:X}");
 }
