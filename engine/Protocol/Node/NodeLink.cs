@@ -29,6 +29,9 @@ internal sealed class NodeLink(NodeSettings settings, INetworkPort network) : IN
     /// <summary>The limits of the mempool; null if the node does not admit transactions.</summary>
     public Admission.Mempool? Mempool { get; set; }
 
+    /// <summary>What the origin tells the subscriber about the bodies that it has sent.</summary>
+    public Batches.OwnBodies OwnBodies { get; } = new();
+
     /// <summary>Admits transactions; nobody if the node does not admit any.</summary>
     public IActorRef Admission { get; set; } = ActorRefs.Nobody;
 

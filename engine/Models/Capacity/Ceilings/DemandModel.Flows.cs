@@ -205,13 +205,26 @@ internal sealed partial class DemandModel
         demand.Durable[index] += rate * whole.Bytes;
     }
 
+    /// <summary>For each container, the mean share of the stream's bytes that one of its nodes has sent itself in large bodies.</summary>
+    private double[] RecognisedShares(OriginLoad[] origins, double tps)
+    {
+        double[] shares = new double[_containers.Count];
+        foreach (OriginLoad origin in origins)
+        {
+            if (!NodeCosts.IsShortJob(applies: false, transactions: 0, (long)(origin.BatchTransactions * _bytes)))
+                shares[origin.Container] += origin.Rate / tps / _containers[origin.Container].Nodes.Count;
+        }
+        return shares;
+    }
+
     /// <summary>Sends the committed stream to business and slim nodes in bundles, and returns their credits. Receivers hash the bodies
-    /// again.</summary>
-    private void Feed(Demand demand, double batches)
+    /// again, except for large ones of their own.</summary>
+    private void Feed(Demand demand, OriginLoad[] origins, double batches)
     {
         if (batches <= 0)
             return;
         double body = demand.Tps / batches * _bytes;
+        double[] recognised = RecognisedShares(origins, demand.Tps);
         double slowdown = _experiment.Live.Slowdown;
         foreach (((int from, int to), int subscribers) in _layout.FeedsAt(demand.Tps))
         {
@@ -226,8 +239,9 @@ internal sealed partial class DemandModel
             double credits = (1 / (CommittedStream.CheckInterval * slowdown).Seconds)
                 + (CommittedStream.CreditsPerWindow * batches * entry / LoadWindows.OfStream(_experiment, _containers[to]).Bytes);
             Send(demand, fed, feeder, Math.Min(batches, credits) * subscribers, WireSizes.StreamCredit, follows: true);
+            double hashed = body * (1 - recognised[to]);
             if (full)
-                ForBatch(demand, fed, Work.Hashing, batches * subscribers, demand.Tps / batches, Digest(body), follows: true);
+                ForBatch(demand, fed, Work.Hashing, batches * subscribers, demand.Tps / batches, Digest(hashed), follows: true);
             if (role != NodeRole.Slim)
                 continue;
             Charge(demand, to, Work.Writing, subscribers * SyncsNs(to, bundles), follows: true);

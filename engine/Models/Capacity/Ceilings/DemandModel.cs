@@ -50,7 +50,7 @@ internal sealed partial class DemandModel
         Disseminate(demand, origins);
         Order(demand, batches);
         Apply(demand, origins, batches);
-        Feed(demand, batches);
+        Feed(demand, origins, batches);
         Query(demand, origins);
         if (_costs.Node.IsStated)
             Run(demand, origins, batches);

@@ -41,7 +41,7 @@ public sealed class AccountDraw
             group = Math.Min(group < 0 ? ~group : group, _until.Length - 1);
         }
         long rank = _firsts[group] + _generator.NextInt64(_counts[group]);
-        return (long)((UInt128)rank * (UInt128)_step % (UInt128)_accounts);
+        return _accounts <= int.MaxValue ? rank * _step % _accounts : (long)((UInt128)rank * (UInt128)_step % (UInt128)_accounts);
     }
 
     /// <summary>Draws several accounts. An account may come more than once.</summary>

@@ -22,6 +22,9 @@ public sealed class OriginBatch(IReadOnlyList<TransactionGroup> groups, int coun
     /// <summary>The digest of the body; the default value if the body is not materialised.</summary>
     public BatchDigest Digest { get; private set; }
 
+    /// <summary>The CRC-32C of a body that <see cref="OwnBodies"/> remembers; otherwise 0.</summary>
+    internal uint Checksum { get; private set; }
+
     /// <summary>Whether its transactions are materialised.</summary>
     internal bool IsMaterialised => !Groups[0].Content.IsEmpty;
 
@@ -57,6 +60,7 @@ public sealed class OriginBatch(IReadOnlyList<TransactionGroup> groups, int coun
         }
         Payload = new Payload(Bytes, content);
         Digest = BatchDigest.Of(content.Span);
+        Checksum = Bytes > OwnBodies.SmallBytes ? Crc32C.Of(content.Span) : 0;
     }
 
     /// <summary>Points each group at its bytes in the assembled body, so that the node does not hold them twice until the batch is final.

@@ -197,6 +197,7 @@ internal sealed class OriginActor : UntypedActor
         BatchDigest digest = batch.IsMaterialised ? batch.Digest : DescribedDigest(id, batch.Count);
         batch.Reference = new BatchReference(id, digest, batch.Count, batch.Bytes) { CallKinds = batch.DescribedCalls() };
         _lastSent = batch.Reference;
+        _link.OwnBodies.Add(batch.Reference, batch.Checksum);
         if (_open.Count == 0)
             _progressAt = _ports.Clock.Now;
         batch.SentAt = _ports.Clock.Now;

@@ -1,3 +1,4 @@
+using Aurigraph.Node.Batches;
 using Aurigraph.Node.Operations;
 using Aurigraph.Node.Ports;
 using Aurigraph.Node.Wire;
@@ -10,13 +11,16 @@ namespace Aurigraph.Node.Streaming;
 /// message. Larger messages have several parts, so that several cores can check them.</summary>
 internal sealed class StreamPart
 {
+    private readonly OwnBodies _own;
     private long _transactions;
+    private long _hashedBytes;
     private bool _isMaterialised;
     private int _holders = 1;
 
     /// <summary>Takes the entries of a message from a position on, up to a gap or until there are enough bytes.</summary>
-    public StreamPart(StreamBatch message, int first, long enough)
+    public StreamPart(StreamBatch message, int first, long enough, OwnBodies own)
     {
+        _own = own;
         LogEntry[] all = message.Entries as LogEntry[] ?? [.. message.Entries];
         int end = first;
         do
@@ -58,7 +62,10 @@ internal sealed class StreamPart
 
     /// <summary>The compute job that checks the bodies.</summary>
     public ComputeJob Check =>
-        new(ComputeKind.CheckDigest, _transactions, BodyBytes, 1, _isMaterialised ? (_, _) => CheckDigests() : null) { Bodies = Bodies };
+        new(ComputeKind.CheckDigest, _transactions, _hashedBytes, 1, _isMaterialised ? (_, _) => CheckDigests() : null)
+        {
+            Bodies = Bodies,
+        };
 
     /// <summary>Keeps the bodies in memory until one more call of <see cref="Release"/>.</summary>
     public void Hold() => _holders++;
@@ -67,7 +74,7 @@ internal sealed class StreamPart
     public long Release() => --_holders == 0 ? BodyBytes : 0;
 
     private void CheckDigests() =>
-        IsInvalid = Entries.Any(e => e.Payload is BatchPayload { Body: { IsMaterialised: true, MatchesDigest: false } });
+        IsInvalid = Entries.Any(e => e.Payload is BatchPayload { Body: { IsMaterialised: true } body } && !_own.IsIntact(body));
 
     private void Add(LogEntry entry, StreamContent content)
     {
@@ -79,6 +86,7 @@ internal sealed class StreamPart
             return;
         Bodies++;
         BodyBytes += batch.Reference.Bytes;
+        _hashedBytes += _own.ChecksumOf(batch.Reference) is null ? batch.Reference.Bytes : 0;
         _transactions += batch.Reference.Count;
         _isMaterialised |= batch.Body is { IsMaterialised: true };
     }

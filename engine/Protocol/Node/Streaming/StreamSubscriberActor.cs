@@ -149,7 +149,7 @@ internal sealed class StreamSubscriberActor : UntypedActor
                 continue;
             }
             _subscription.OnProgress();
-            var part = new StreamPart(batch, next, _partBytes);
+            var part = new StreamPart(batch, next, _partBytes, _link.OwnBodies);
             // A gap means that a message was lost with its connection.
             if (part.First != _subscription.Received.Next || !Take(part))
             {
