@@ -126,7 +126,9 @@ internal static class CostKeys
     {
         NodeCostUnit.Bytes => new Key<Stated<ByteCount>>(key.Name, new StatedShape<ByteCount>(Quantities.Size), key.Meaning)
             { DefaultNote = FromBaseOrZero },
-        NodeCostUnit.Number => new Key<double>(key.Name, Quantities.Number.AtMost(10), key.Meaning) { DefaultNote = FromBaseOrZero },
+        NodeCostUnit.Number => new Key<double>(
+            key.Name, Quantities.Number.AtMost(key.Cost == NodeCost.DiskSyncOvertaking ? 1 : 10), key.Meaning)
+            { DefaultNote = FromBaseOrZero },
         _ => new Key<Stated<double>>(key.Name, key.Cost is NodeCost.StartCpu or NodeCost.WarmUpCpu or NodeCost.CompileCpu
             ? new StatedShape<double>(Quantities.Cost.AtMost(1e12)) : CpuCost, key.Meaning) { DefaultNote = FromBaseOrZero },
     };

@@ -52,6 +52,7 @@ syncCpu: { value: 75.6us, uncertainty: 0.16, source: "measured: fitted to live r
 coldSync: { value: 81us, uncertainty: 0.83, source: "measured: fitted to live reference networks" }
 writePerByte: { value: 0.85ns, uncertainty: 0.4, source: "measured: CPU time of log and archive writers with batches of 1 MB" }
 diskSyncSpread: 0.17
+diskSyncOvertaking: 0  # guess: the worst case
 checkpointConstant: { value: 332us, uncertainty: 0.95, source: "measured: fitted to live reference networks" }
 checkpointPerByte: { value: 6.66ns, uncertainty: 0.3, source: "measured: fitted to live reference networks" }
 checkpointCopyPerByte: { value: 0.437ns, uncertainty: 0.59, source: "measured: fitted to live reference networks" }

@@ -12,8 +12,8 @@ public sealed class CostTableFileTests
         Assert.All(reference.Kernel.Values, ns => Assert.True(ns > 0));
         Assert.Equal(6, reference.Costs.Count(c => c.Key.StartsWith("verifySignature.", StringComparison.Ordinal)));
         Assert.Equal(["verifySignature.none", "requestPerTransaction", "serialPerTransaction", "serialPerCopy", "diskQueueDepth",
-            "storeReadsPerTransaction", "storeReadAhead", "storeCompressionRatio", "quantum", "diskSyncSpread", "allocationPerByte",
-            "hostPerRead", "hostPerWrittenByte"],
+            "storeReadsPerTransaction", "storeReadAhead", "storeCompressionRatio", "quantum", "diskSyncSpread", "diskSyncOvertaking",
+            "allocationPerByte", "hostPerRead", "hostPerWrittenByte"],
             reference.Costs.Where(c => c.Uncertainty is null).Select(c => c.Key));
     }
 

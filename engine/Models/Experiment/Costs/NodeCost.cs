@@ -42,6 +42,9 @@ public enum NodeCost
     /// <summary>How much the times of syncs vary.</summary>
     DiskSyncSpread,
 
+    /// <summary>How far the sync of a log overtakes large writes.</summary>
+    DiskSyncOvertaking,
+
     /// <summary>A checkpoint is written.</summary>
     CheckpointConstant,
 

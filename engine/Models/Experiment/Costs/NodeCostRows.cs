@@ -34,6 +34,8 @@ internal static class NodeCostRows
         new(WritePerByte, Cpu, Writer, "CPU time per byte written to a log or an archive.")
             { Prior = 2, Limits = LogWriter | WholeCheckpoints, IsDrawn = true },
         new(DiskSyncSpread, Number, Nobody, "Sigma of the lognormal time of a sync, whose median is `diskSyncLatency`."),
+        new(DiskSyncOvertaking, Number, Nobody,
+            "The share of the checkpoint writes in progress that the sync of a log does not wait for, from 0 to 1."),
         new(CheckpointConstant, Cpu, Writer, "CPU time per checkpoint, without its balances.")
             { Prior = 1e6, Limits = WholeCheckpoints | IncrementalCheckpoints },
         new(CheckpointPerByte, Cpu, Writer, "CPU time per byte of changed pages in a checkpoint, with `storage.state: memory`.")

@@ -1,37 +1,23 @@
-using Aurigraph.Calibration.Clocks;
-
 namespace Aurigraph.Calibration.Probes;
 
-/// <summary>The bandwidth of large durable writes. Elapsed time, so other users of the disk matter.
-/// <para>Each sample writes new space, as a growing log does. A virtual disk can overwrite its blocks half again as fast.</para></summary>
-internal sealed class DiskBandwidthProbe(string folder) : ICostProbe
+/// <summary>The bandwidth of large durable writes. Elapsed time, so other users of the disk matter.</summary>
+internal sealed class DiskBandwidthProbe(LargeWrites writes) : ICostProbe
 {
-    private const int Block = 1 << 20;
-    private const int Blocks = 32;
-
-    private readonly DiskFile _file = new(folder, "bandwidth");
-    private readonly byte[] _block = SampleTransaction.Bytes(0, Block);
-    private long _end;
-
     /// <inheritdoc/>
     public string Key => "diskBandwidth";
 
     /// <inheritdoc/>
-    public string Source => $"measured: {Blocks} MiB appended and synced";
+    public string Source => $"measured: {LargeWrites.Writers} threads replace large files, and sync each piece";
 
     /// <inheritdoc/>
     public double Substitute => 0.1;
 
     /// <inheritdoc/>
-    public double Sample() => (double)Block * Blocks / RepeatedTiming.ElapsedTime(Fill) * 1e9;
+    public double Sample() => writes.Sample();
 
     /// <inheritdoc/>
-    public void Dispose() => _file.Dispose();
-
-    private void Fill()
+    public void Dispose()
     {
-        for (int i = 0; i < Blocks; i++, _end += Block)
-            _file.Write(_block, _end);
-        _file.Sync();
+        // The set of probes owns the files.
     }
 }

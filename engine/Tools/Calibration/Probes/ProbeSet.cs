@@ -52,7 +52,9 @@ internal sealed class ProbeSet : IDisposable
     {
         yield return Add(new DiskSyncLatencyProbe(folder));
         yield return Add(new DiskSyncSpreadProbe(folder));
-        yield return Add(new DiskBandwidthProbe(folder));
+        LargeWrites writes = Add(new LargeWrites(folder));
+        yield return new DiskBandwidthProbe(writes);
+        yield return new DiskSyncOvertakingProbe(writes);
         // Where a file stays in the page cache, these probes would measure memory.
         if (SystemCalls.Current.CanUncache)
         {

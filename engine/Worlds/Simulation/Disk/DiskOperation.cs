@@ -14,6 +14,9 @@ internal sealed class DiskOperation
     /// <summary>Bytes that are not transferred yet.</summary>
     public long Remaining { get; set; }
 
+    /// <summary>The most bytes of a durable write that are served in one turn.</summary>
+    public long Slice { get; set; }
+
     /// <summary>Fires when the operation is done; may be null.</summary>
     public IKernelEvent? Completion { get; set; }
 

@@ -16,6 +16,9 @@ public sealed record DiskSettings
     /// with <see cref="SyncLatency"/> as the median. With 0, all syncs take the same time and nothing is drawn.</summary>
     public double SyncSpread { get; init; }
 
+    /// <summary>The share of the large writes in progress that a small durable write does not wait for, from 0 to 1.</summary>
+    public double SyncOvertaking { get; init; }
+
     /// <summary>Write throughput; positive.</summary>
     public required Bandwidth Bandwidth { get; init; }
 
@@ -72,6 +75,7 @@ public sealed record DiskSettings
         Nodes = nodes,
         SyncLatency = disk.SyncLatency,
         SyncSpread = costs.Node.Of(NodeCost.DiskSyncSpread),
+        SyncOvertaking = costs.Node.Of(NodeCost.DiskSyncOvertaking),
         Bandwidth = disk.Writes,
         ReadBandwidth = disk.Reads,
         ReadIops = 1 / disk.SecondsPerRead(0),

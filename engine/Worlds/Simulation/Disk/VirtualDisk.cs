@@ -19,6 +19,9 @@ namespace Aurigraph.Simulation.Disk;
 /// </summary>
 public sealed partial class VirtualDisk : IKernelEvent
 {
+    /// <summary>Bounds the events of one large write.</summary>
+    private const int SlicesMax = 32;
+
     private readonly Kernel _kernel;
     private readonly DiskSettings _settings;
     private readonly Pool<DiskOperation> _operations;
@@ -76,6 +79,22 @@ public sealed partial class VirtualDisk : IKernelEvent
         DiskOperation operation = Accept(node, bytes, null, 0);
         _kernel.Post(new EarlyCompletion(this, node, operation.Incarnation, completion), argument);
         Enqueue(DiskTraffic.Background, operation);
+    }
+
+    /// <summary>Like <see cref="Write"/>, for a piece of a checkpoint. Later writes overtake it as far as
+    /// <see cref="DiskSettings.SyncOvertaking"/> says.</summary>
+    public void WriteLarge(int node, long bytes, IKernelEvent completion, long argument = 0)
+    {
+        if (_settings.Sync == SyncMode.None || _settings.SyncOvertaking == 0)
+        {
+            Write(node, bytes, completion, argument);
+            return;
+        }
+        // A small write waits for two slices of each large one: the slice in service, and the slice in its own group.
+        double slices = Math.Round(2 / Math.Max(1 - _settings.SyncOvertaking, 2.0 / SlicesMax));
+        DiskOperation operation = Accept(node, bytes, completion, argument);
+        operation.Slice = (long)Math.Ceiling(bytes / slices);
+        Enqueue(DiskTraffic.Durable, operation);
     }
 
     /// <summary>Writes bytes in the background, without a sync.</summary>
@@ -148,7 +167,7 @@ public sealed partial class VirtualDisk : IKernelEvent
     {
         DiskQueue served = _inService;
         _inService = default;
-        _syncs += served.First!.Traffic == DiskTraffic.Durable ? 1 : 0;
+        _syncs += EndsWithSync(served) ? 1 : 0;
         Conclude(_tiers is [{ HoldsBack: false }] ? served : HoldBack(served));
     }
 
@@ -164,7 +183,7 @@ public sealed partial class VirtualDisk : IKernelEvent
         DiskOperation operation = _operations.TryTake() ?? new DiskOperation();
         (operation.Node, operation.Incarnation) = (node, _users[node].Incarnation);
         (operation.Remaining, operation.Completion, operation.Argument) = (bytes, completion, argument);
-        (operation.Reads, operation.BytesPerBlock, operation.NotBeforeNs) = (reads, 0, 0);
+        (operation.Reads, operation.BytesPerBlock, operation.NotBeforeNs, operation.Slice) = (reads, 0, 0, long.MaxValue);
         return operation;
     }
 
@@ -213,8 +232,18 @@ public sealed partial class VirtualDisk : IKernelEvent
             tier.Take(traffic, 1, ref _inService);
         }
         ChangeWaiting(-_inService.Count);
-        _syncTime = traffic == DiskTraffic.Durable ? DrawSync() : Duration.Zero;
+        _syncTime = EndsWithSync(_inService) ? DrawSync() : Duration.Zero;
         _kernel.PostAfter(TransferTime(_inService) + _syncTime, this);
+    }
+
+    private static bool EndsWithSync(DiskQueue served)
+    {
+        for (DiskOperation? operation = served.First; operation is { Traffic: DiskTraffic.Durable }; operation = operation.Next)
+        {
+            if (operation.Remaining <= operation.Slice)
+                return true;
+        }
+        return false;
     }
 
     private Duration DrawSync() => _syncDraws is null
@@ -223,7 +252,7 @@ public sealed partial class VirtualDisk : IKernelEvent
 
     /// <summary>The bytes of an operation that are served in one turn.</summary>
     private long NextPiece(DiskOperation operation) =>
-        operation.Traffic == DiskTraffic.Durable ? operation.Remaining : Math.Min(operation.Remaining, _chunk);
+        Math.Min(operation.Remaining, operation.Traffic == DiskTraffic.Durable ? operation.Slice : _chunk);
 
     /// <summary>How long the bytes of a group of writes, or of a chunk, occupy the device.</summary>
     private Duration TransferTime(DiskQueue served)

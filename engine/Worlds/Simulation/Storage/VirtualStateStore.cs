@@ -245,7 +245,7 @@ internal sealed class VirtualStateStore : IStateStore
             }
             _left -= piece;
             if (piece > 0)
-                store._disk.Write(store._onDisk, piece, this, Written);
+                store._disk.WriteLarge(store._onDisk, piece, this, Written);
             else
                 store._disk.Write(store._onDisk, SwitchBytes, kept);
         }
