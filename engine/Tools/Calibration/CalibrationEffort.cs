@@ -2,7 +2,7 @@ namespace Aurigraph.Calibration;
 
 /// <summary>How much time a calibration may take.</summary>
 /// <param name="Rounds">The largest number of rounds over all CPU costs.</param>
-/// <param name="ProcessorTime">Time for the CPU costs, including preparation. After the first round, measuring stops as soon as it is used
+/// <param name="ProcessorTime">Time for the CPU costs, including preparation. After eight rounds, measuring stops as soon as it is used
 /// up.</param>
 /// <param name="KernelTime">Time for running the kernels in turn, for comparisons with other machines.</param>
 /// <param name="DiskSamples">The largest number of samples for each cost of disk, log and state store.</param>

@@ -21,6 +21,9 @@ public sealed class Calibrator
     /// <summary>The quantile that counts as the best time. It does not depend on a single lucky sample.</summary>
     internal const double Best = 0.1;
 
+    /// <summary>These rounds are measured however long the preparation took. In the first ones, some code is not optimised yet.</summary>
+    private const int RoundsMin = 8;
+
     private const double CpuShare = 0.75;
     private const double DiskShare = 0.85;
 
@@ -56,11 +59,11 @@ public sealed class Calibrator
         foreach (ICostProbe probe in cpu)
             probe.Sample();
         List<double>[] ratios = [.. cpu.Select(_ => new List<double>())];
-        for (int round = 0; round < _effort.Rounds && (round == 0 || spent.Elapsed < _effort.ProcessorTime); round++)
+        for (int round = 0; round < _effort.Rounds && (round < RoundsMin || spent.Elapsed < _effort.ProcessorTime); round++)
         {
             double share = Math.Min(1, Math.Max((double)round / _effort.Rounds, spent.Elapsed / _effort.ProcessorTime));
             _progress(new CalibrationProgress(CpuShare * share, "processor"));
-            Round(kernel, cpu, ratios, round, () => round > 0 && spent.Elapsed >= _effort.ProcessorTime);
+            Round(kernel, cpu, ratios, round, () => round >= RoundsMin && spent.Elapsed >= _effort.ProcessorTime);
         }
         double kernelNs = Quantile.Of(kernel.Times, Best);
         List<(ICostProbe Probe, MeasuredCost Cost)> all = [.. cpu.Select((probe, i) => (probe, Cost(probe, ratios[i], kernelNs)))];

@@ -6,7 +6,7 @@ namespace Aurigraph.Calibration.Calibrating;
 internal sealed class ReferenceSchedule(IReadOnlyList<ReferenceNetwork> networks)
 {
     /// <summary>The time for all networks. The rest of the ten minutes is for timing single operations, and for the fit.</summary>
-    internal const double BudgetSeconds = 505;
+    internal const double BudgetSeconds = 500;
 
     /// <summary>Shorter runs would measure little but the compiler, so a very slow machine exceeds the budget instead.</summary>
     internal const double LengthMin = 0.7;

@@ -11,7 +11,7 @@ internal static class ReferencePriors
     private static readonly (CostKey Cost, double Times)[] InLoops =
     [
         (CostKey.MessageConstant, 10), (CostKey.VerifySignature, 1), (CostKey.BatchPerTransaction, 20),
-        (CostKey.ApplyPerTransaction, 20), (CostKey.StoreReadCpu, 3),
+        (CostKey.ApplyPerTransaction, 20), (CostKey.StoreReadCpu, 3), (CostKey.HashPerByte, 0.5),
     ];
 
     /// <summary>Timed costs that a busy node can beat. A loop that waits for the disk pays for waking an idle core each time, and

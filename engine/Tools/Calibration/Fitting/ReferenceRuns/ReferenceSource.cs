@@ -47,7 +47,7 @@ internal sealed class ReferenceSource(IReadOnlyList<ReferenceRun> live, CostTabl
         new CostGroup.Normal(ReferencePriors.Memory, [.. live.SelectMany(run => run.Memory)]),
     ];
 
-    /// <summary>The CPU times of nodes. Costs without a prior, such as those of hashes, are known from another measurement.</summary>
+    /// <summary>The CPU times of nodes. Costs without a prior are known from another measurement.</summary>
     public IReadOnlyList<Observation> CpuOfNodes(IReadOnlyList<CountedRun> runs)
     {
         CostTable known = TableWith(Measured);
