@@ -109,7 +109,7 @@ internal sealed class LiveResultBuilder(
                 CpuUtilisation = used.Sum(u => u.CpuNanoseconds) / (_window.Length.Nanoseconds * CoresOf(container)),
                 EgressUtilisation = used.Sum(u => u.SentBytes) / window / nic,
                 IngressUtilisation = used.Sum(u => u.ReceivedBytes) / window / nic,
-                DiskUtilisation = used.Length == 0 ? 0 : used.Max(u => u.DiskBusyNanoseconds) / (double)_window.Length.Nanoseconds,
+                DiskUtilisation = DiskShare(used, _window.Length.Nanoseconds),
                 ThrottledMs = facts.ThrottledMs.GetValueOrDefault(container.Id),
                 MemoryLimit = container.Memory.Bytes,
                 MemoryPeak = memory.Sum(m => m.Total),
@@ -142,7 +142,7 @@ internal sealed class LiveResultBuilder(
         return row with
         {
             Cpu = used.Sum(u => u.CpuNanoseconds) / (row.Seconds * 1e9 * CoresOf(container)),
-            Disk = used.Length == 0 ? 0 : used.Max(u => u.DiskBusyNanoseconds) / (row.Seconds * 1e9),
+            Disk = DiskShare(used, row.Seconds * 1e9),
             Egress = sent / experiment.Network.Nic.BytesPerSecond,
             Ingress = received / experiment.Network.Nic.BytesPerSecond,
             EgressBytesPerSecond = sent,
@@ -220,4 +220,8 @@ internal sealed class LiveResultBuilder(
         if (!_recorder.Leadership.CanCommit)
             yield return new Warning("consensus.no-leader", "No leader had a quorum behind it when the run ended.");
     }
+
+    /// <summary>A node adds up the times of its syncs, although its log and its checkpoint may sync at once.</summary>
+    private static double DiskShare(UsageSample[] used, double nanoseconds) =>
+        used.Length == 0 ? 0 : Math.Min(1, used.Max(u => u.DiskBusyNanoseconds) / nanoseconds);
 }
