@@ -35,6 +35,8 @@ public class NodeCostTests
     [InlineData("costs={ messageConstant: 5us }", null)]
     [InlineData("costs={ kernel: { lookup: 8ns }, messageConstant: 5us }", "costs.incomplete")]
     [InlineData("costs={ version: 0.0.1-old }", "costs.other-release")]
+    [InlineData("costs={ version: 0.3.0 }", "costs.other-release")]
+    [InlineData("costs={ version: 0.2.0, date: 2026-11-30 }", "costs.other-release")]
     public void A_table_of_another_node_gets_a_warning(string costs, string? code) =>
         Assert.Equal(code, Read(costs).Warnings.SingleOrDefault(w => w.Code.StartsWith("costs.", StringComparison.Ordinal))?.Code);
 

@@ -16,6 +16,7 @@ using Aurigraph.Reports.Output;
 using Aurigraph.Runs;
 using Aurigraph.Runs.Progress;
 using Aurigraph.Studies.Capacity;
+using Aurigraph.Units;
 
 namespace Aurigraph.CommandLine.Commands;
 
@@ -134,7 +135,8 @@ internal static class CapacityCommand
 
     /// <summary>Names of the cost tables, with date and machine of the measurement if known.</summary>
     private static string CostTableOf(CapacityStudy study) => string.Join("; ", study.Scenarios.Select(s => s.Experiment.Costs)
-        .Select(c => $"{c.Name}, {(c.Date is { } date ? $"measured {date}" : "undated")}{(c.Machine is { } machine ? $", {machine}" : "")}")
+        .Select(c => $"{c.Name}, {(c.Date is { } date ? $"measured {date}" : "undated")}{(c.Machine is { } machine ? $", {machine}" : "")}"
+            + (c.Release is { } release && release != ProgramRelease.Version ? $", with the node of release {release}" : ""))
         .Distinct(StringComparer.Ordinal));
 
     /// <summary>How the target machines differ from those of the cost tables.</summary>

@@ -1,5 +1,6 @@
 using Aurigraph.Experiment;
 using Aurigraph.Scenarios.Building;
+using Aurigraph.Scenarios.Costs;
 using Aurigraph.Scenarios.Keys;
 using Aurigraph.Scenarios.Shapes;
 using Aurigraph.Units;
@@ -11,9 +12,7 @@ internal static class CostAdvice
 {
     private static readonly string Remedy = $"Measure the machine again with `{ProgramName.Text} calibrate`.";
 
-    /// <summary>The releases whose node does the same work for each transaction, batch and message. A release that changes that work must
-    /// be alone in this list.</summary>
-    private static readonly string[] ReleasesWithTheseCosts = ["0.2.0", "0.3.0", ProgramRelease.Version];
+    private static readonly Lazy<CostTableContent> Reference = new(() => CostTableFile.Reference);
 
     /// <summary>Adds these warnings.</summary>
     public static void Give(ExperimentDefinition experiment, KeyValues root, WarningList warnings)
@@ -26,14 +25,18 @@ internal static class CostAdvice
             $"The cost table {name} lacks the costs of a running node: wake-ups, syncs, checkpoints, idle work, garbage collection and "
             + $"memory. {(experiment.Costs.Node.IsStated ? "They come from its base, which is another machine" : "Without them, "
             + "finality and CPU time are far too low")}. {Remedy}");
-        string? version = table.GetOr(CostKeys.Version, null);
-        warnings.When(isOurs && version is not null && !ReleasesWithTheseCosts.Contains(version), "costs.other-release",
+        string? version = experiment.Costs.Release;
+        warnings.When(version is not null && version != ProgramRelease.Version && !IsShipped(experiment.Costs), "costs.other-release",
             $"The cost table {name} was measured with the node of release {version}, and this is {ProgramRelease.Version}. {Remedy}");
         Clients(experiment, table, warnings);
         warnings.When(!experiment.Costs.Node.IsStated && (experiment.StartsCold || experiment.Workload.ClientHost is not null),
             "costs.without-node", $"`runtime.start` and `workload.client.host` have no effect with the cost table {name}. "
             + (isOurs ? Remedy : $"Remove them, or fit the table again with `{ProgramName.Text} calibrate --prometheus`."));
     }
+
+    /// <summary>Whether a table is the reference table, or is based on it. Users cannot measure its machine, so the remedy does not
+    /// apply. Capacity reports name its release.</summary>
+    private static bool IsShipped(CostTable costs) => (costs.Date, costs.Release) == (Reference.Value.Date, Reference.Value.Version);
 
     /// <summary>A short calibration writes the costs that it did not measure with their source in the reference table.</summary>
     private static bool IsBorrowed(object? cost) => cost is IStated { Source: { } source }

@@ -43,6 +43,7 @@ internal static class CostTableBuilder
         {
             Name = table.Get(CostKeys.Name),
             Date = table.GetOr(CostKeys.Date, null),
+            Release = table.Has(CostKeys.Software) ? null : table.GetOr(CostKeys.Version, null),
             Machine = table.GetOr(CostKeys.MeasuredOn, null),
             Software = table.GetOr(CostKeys.Software, null),
             FailedCheck = table.GetOr(CostKeys.FailedCheck, null),

@@ -12,6 +12,9 @@ public sealed partial record CostTable
     /// <summary>Date of the measurement, such as <c>2026-11-30</c>; null if the table does not say.</summary>
     public string? Date { get; init; }
 
+    /// <summary>The release whose node was measured; null if the table does not say, or describes other software.</summary>
+    public string? Release { get; init; }
+
     /// <summary>The machine it was measured on; null if the table does not say.</summary>
     public string? Machine { get; init; }
 
