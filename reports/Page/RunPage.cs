@@ -52,8 +52,8 @@ internal sealed class RunPage(RunResult result, ExperimentDefinition experiment,
         if (result.LastEvents.Count > 0)
             yield return Prose.Note(EventPage.Introduction(result)) with { Target = EventPage.FileName };
         yield return TransactionsOverTime();
-        if (result.OutsideValidated is { } outside)
-            yield return Prose.Beneath($"This design is {LedgerWords.Outside(outside)}.");
+        if (LedgerWords.Untested(result) is { } untested)
+            yield return Prose.Beneath($"This design is {untested}.");
         yield return KeyFigures.Others(result, experiment);
         yield return Prose.Beneath(verdict.Beneath);
         if (result.Kinds.Count > 0)

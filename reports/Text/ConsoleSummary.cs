@@ -85,8 +85,8 @@ internal static class ConsoleSummary
             yield return Safety(result.Safety);
         if (result.Cluster.Count > 0)
             yield return new Fact("cluster", ClusterText.Line(result));
-        if (result.OutsideValidated is { } outside)
-            yield return new Fact("untested", LedgerWords.Outside(outside));
+        if (LedgerWords.Untested(result) is { } untested)
+            yield return new Fact("untested", untested);
         if (result.Operations is not null)
             yield return new Fact("operations", Findings.Operations(result));
         IReadOnlyList<string[]> compared = ProjectionBrief.Rows(result);

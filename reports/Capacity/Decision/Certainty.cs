@@ -25,9 +25,12 @@ internal static class Certainty
         if (scenario.Ledger?.FactorsOf(LedgerMetric.Throughput) is not { } error)
             return "Their error has not been measured for these costs.";
         bool isOutside = scenario.Ledger.Outside(scenario.Experiment, StudyView.Sustained(scenario)) is not null;
+        bool isLarge = scenario.Ledger.Range?.IsFarAbove(scenario.Experiment.Deployment.AllNodes.Count()) ?? false;
+        string ending = isOutside ? ", but no network like this one has been measured."
+            : isLarge ? ". Networks with this many nodes have been measured only in slow motion." : ".";
         return "Tests of small networks suggest that real throughput is "
             + FormattableString.Invariant($"{error.Low:0.##} to {error.High:0.#} times the prediction")
-            + (isOutside ? ", but no network like this one has been measured." : ".");
+            + ending;
     }
 
     /// <summary>Whether the error could change the verdict.</summary>

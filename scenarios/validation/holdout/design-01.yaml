@@ -8,17 +8,16 @@ deployment:
   hosts: [ { id: here, cores: 2, memory: 25273MB } ]
   containers:
     - { role: validator, count: 1, nodes: 5, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
-    - { role: business, count: 1, nodes: 1, cores: 0.7, memory: 1GB, host: here, cpuLimit: quota }
-    - { role: slim, count: 1, nodes: 1, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
+    - { role: business, count: 1, nodes: 1, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
 network: { nic: 25Gbps, default: { latency: 10us }, local: { latency: 10us, bandwidth: 25Gbps } }
-consensus: { electionTimeout: 2s, heartbeat: 100ms, dissemination: parallel }
-batching: { maxDelay: 17ms }
-storage: { state: disk, cache: 32MB, writeBuffer: 64MB }
+consensus: { electionTimeout: 2s, heartbeat: 200ms, dissemination: parallel }
+batching: { maxDelay: 5ms }
+storage: { state: memory, cache: 32MB, writeBuffer: 16MB, checkpointInterval: 4s, nonces: ordered }
 crypto: { scheme: ed25519 }
 costs: costs.yaml
 runtime: { start: cold }
 workload:
-  client: { host: here, protocol: driver }
+  client: { host: here, protocol: grpc-batch }
   transactionSize: 600B
-  accounts: { count: 30000 }
-  stages: [ { rate: 74/s, for: rest } ]
+  accounts: { count: 1000000 }
+  stages: [ { rate: 121/s, for: rest } ]

@@ -1,23 +1,24 @@
 schema: aurigraph.sim/1
 name: design-04
 seed: 4
-warmup: 14s
+warmup: 18s
 duration: 18s
 drain: 3s
 deployment:
   hosts: [ { id: here, cores: 2, memory: 25273MB } ]
   containers:
-    - { role: validator, count: 1, nodes: 7, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
-    - { role: business, count: 1, nodes: 1, cores: 0.7, memory: 1GB, host: here, cpuLimit: quota }
+    - { role: validator, count: 1, nodes: 7, cores: 2, memory: 2GB, host: here, cpuLimit: quota }
+    - { role: business, count: 1, nodes: 2, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
+    - { role: slim, count: 1, nodes: 1, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
 network: { nic: 25Gbps, default: { latency: 10us }, local: { latency: 10us, bandwidth: 25Gbps } }
-consensus: { electionTimeout: 2s, heartbeat: 100ms, dissemination: parallel }
-batching: { maxDelay: 35ms }
-storage: { state: disk, cache: 8MB, writeBuffer: 16MB }
+consensus: { electionTimeout: 2s, heartbeat: 50ms, dissemination: leader }
+batching: { maxDelay: 20ms }
+storage: { state: memory, cache: 32MB, writeBuffer: 16MB, checkpointInterval: 4s, nonces: ordered }
 crypto: { scheme: ed25519 }
 costs: costs.yaml
 runtime: { start: cold }
 workload:
-  client: { host: here, protocol: grpc-batch }
+  client: { host: here, protocol: http }
   transactionSize: 128B
-  accounts: { count: 300000 }
-  stages: [ { rate: 3144/s, for: rest } ]
+  accounts: { count: 2000000 }
+  stages: [ { rate: 4334/s, for: rest } ]

@@ -1,23 +1,23 @@
 schema: aurigraph.sim/1
 name: design-05
 seed: 5
-warmup: 18s
+warmup: 14s
 duration: 18s
 drain: 3s
 deployment:
   hosts: [ { id: here, cores: 2, memory: 25273MB } ]
   containers:
-    - { role: validator, count: 4, nodes: 1, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
-    - { role: business, count: 1, nodes: 1, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
+    - { role: validator, count: 1, nodes: 4, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
+    - { role: business, count: 1, nodes: 1, cores: 0.7, memory: 1GB, host: here, cpuLimit: quota }
 network: { nic: 25Gbps, default: { latency: 10us }, local: { latency: 10us, bandwidth: 25Gbps } }
-consensus: { electionTimeout: 2s, heartbeat: 50ms, dissemination: leader }
-batching: { maxDelay: 40ms }
-storage: { state: memory, cache: 32MB, writeBuffer: 64MB }
+consensus: { electionTimeout: 2s, heartbeat: 200ms, dissemination: parallel }
+batching: { maxDelay: 29ms }
+storage: { state: disk, cache: 8MB, writeBuffer: 8MB }
 crypto: { scheme: none }
 costs: costs.yaml
 runtime: { start: cold }
 workload:
-  client: { host: here, protocol: grpc }
+  client: { host: here, protocol: driver }
   transactionSize: 250B
-  accounts: { count: 30000 }
-  stages: [ { rate: 13388/s, for: rest } ]
+  accounts: { count: 100000 }
+  stages: [ { rate: 5494/s, for: rest } ]

@@ -7,17 +7,18 @@ drain: 3s
 deployment:
   hosts: [ { id: here, cores: 2, memory: 25273MB } ]
   containers:
-    - { role: validator, count: 3, nodes: 1, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
-    - { role: business, count: 1, nodes: 2, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
-network: { nic: 25Gbps, default: { latency: 10us }, local: { latency: 10us, bandwidth: 25Gbps } }
-consensus: { electionTimeout: 2s, heartbeat: 100ms, dissemination: parallel }
-batching: { maxDelay: 9ms }
-storage: { state: memory, cache: 8MB, writeBuffer: 64MB, checkpointInterval: 4s, nonces: ordered }
-crypto: { scheme: ed25519 }
+    - { role: validator, count: 1, nodes: 1, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
+    - { role: business, count: 1, nodes: 1, cores: 0.7, memory: 1GB, host: here, cpuLimit: quota }
+network: { nic: 25Gbps, default: { latency: 5ms }, local: { latency: 5ms, bandwidth: 25Gbps } }
+consensus: { electionTimeout: 2s, heartbeat: 50ms, dissemination: leader }
+batching: { maxDelay: 17ms }
+storage: { state: disk, cache: 32MB, writeBuffer: 64MB }
+crypto: { scheme: none }
 costs: costs.yaml
 runtime: { start: cold }
 workload:
-  client: { host: here, protocol: http }
-  transactionSize: 128B
-  accounts: { count: 2000000 }
-  stages: [ { rate: 20/s, for: rest } ]
+  client: { host: here, protocol: grpc }
+  transactionSize: 250B
+  accounts: { count: 100000 }
+  stages: [ { rate: 515/s, for: rest } ]
+live: { emulateNetwork: true }

@@ -7,18 +7,17 @@ drain: 3s
 deployment:
   hosts: [ { id: here, cores: 2, memory: 25273MB } ]
   containers:
-    - { role: validator, count: 1, nodes: 3, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
-    - { role: business, count: 1, nodes: 1, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
-network: { nic: 25Gbps, default: { latency: 2ms }, local: { latency: 2ms, bandwidth: 25Gbps } }
-consensus: { electionTimeout: 2s, heartbeat: 50ms, dissemination: leader }
-batching: { maxDelay: 14ms }
-storage: { state: disk, cache: 32MB, writeBuffer: 64MB }
-crypto: { scheme: none }
+    - { role: validator, count: 1, nodes: 1, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
+    - { role: business, count: 1, nodes: 2, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
+network: { nic: 25Gbps, default: { latency: 10us }, local: { latency: 10us, bandwidth: 25Gbps } }
+consensus: { electionTimeout: 2s, heartbeat: 100ms, dissemination: parallel }
+batching: { maxDelay: 27ms }
+storage: { state: memory, cache: 8MB, writeBuffer: 8MB }
+crypto: { scheme: ed25519 }
 costs: costs.yaml
 runtime: { start: cold }
 workload:
-  client: { host: here, protocol: driver }
+  client: { host: here, protocol: http }
   transactionSize: 1500B
-  accounts: { count: 30000 }
-  stages: [ { rate: 4209/s, for: rest } ]
-live: { emulateNetwork: true }
+  accounts: { count: 300000 }
+  stages: [ { rate: 838/s, for: rest } ]

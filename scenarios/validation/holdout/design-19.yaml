@@ -7,18 +7,18 @@ drain: 3s
 deployment:
   hosts: [ { id: here, cores: 2, memory: 25273MB } ]
   containers:
-    - { role: validator, count: 5, nodes: 1, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
+    - { role: validator, count: 1, nodes: 7, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
     - { role: business, count: 1, nodes: 1, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
-    - { role: slim, count: 1, nodes: 1, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
+    - { role: slim, count: 1, nodes: 3, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
 network: { nic: 25Gbps, default: { latency: 10us }, local: { latency: 10us, bandwidth: 25Gbps } }
-consensus: { electionTimeout: 2s, heartbeat: 50ms, dissemination: parallel }
-batching: { maxDelay: 38ms }
+consensus: { electionTimeout: 2s, heartbeat: 200ms, dissemination: parallel }
+batching: { maxDelay: 23ms }
 storage: { state: memory, cache: 32MB, writeBuffer: 64MB }
-crypto: { scheme: ed25519 }
+crypto: { scheme: none }
 costs: costs.yaml
 runtime: { start: cold }
 workload:
   client: { host: here, protocol: http }
   transactionSize: 128B
-  accounts: { count: 100000 }
-  stages: [ { rate: 10165/s, for: rest } ]
+  accounts: { count: 30000 }
+  stages: [ { rate: 10550/s, for: rest } ]

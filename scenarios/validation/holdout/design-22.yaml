@@ -7,13 +7,13 @@ drain: 3s
 deployment:
   hosts: [ { id: here, cores: 2, memory: 25273MB } ]
   containers:
-    - { role: validator, count: 1, nodes: 1, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
+    - { role: validator, count: 3, nodes: 1, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
     - { role: business, count: 1, nodes: 1, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
     - { role: slim, count: 1, nodes: 3, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
 network: { nic: 25Gbps, default: { latency: 10us }, local: { latency: 10us, bandwidth: 25Gbps } }
-consensus: { electionTimeout: 2s, heartbeat: 200ms, dissemination: parallel }
-batching: { maxDelay: 13ms }
-storage: { state: disk, cache: 32MB, writeBuffer: 16MB }
+consensus: { electionTimeout: 2s, heartbeat: 50ms, dissemination: parallel }
+batching: { maxDelay: 20ms }
+storage: { state: disk, cache: 32MB, writeBuffer: 8MB }
 crypto: { scheme: none }
 costs: costs.yaml
 runtime: { start: cold }
@@ -21,4 +21,4 @@ workload:
   client: { host: here, protocol: grpc }
   transactionSize: 600B
   accounts: { count: 100000 }
-  stages: [ { rate: 3547/s, for: rest } ]
+  stages: [ { rate: 135/s, for: rest } ]

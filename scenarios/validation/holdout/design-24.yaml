@@ -8,16 +8,17 @@ deployment:
   hosts: [ { id: here, cores: 2, memory: 25273MB } ]
   containers:
     - { role: validator, count: 3, nodes: 1, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
-    - { role: business, count: 1, nodes: 1, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
+    - { role: business, count: 1, nodes: 2, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
+    - { role: slim, count: 1, nodes: 1, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
 network: { nic: 25Gbps, default: { latency: 10us }, local: { latency: 10us, bandwidth: 25Gbps } }
-consensus: { electionTimeout: 2s, heartbeat: 200ms, dissemination: leader }
-batching: { maxDelay: 25ms }
-storage: { state: disk, cache: 8MB, writeBuffer: 8MB }
+consensus: { electionTimeout: 2s, heartbeat: 50ms, dissemination: leader }
+batching: { maxDelay: 44ms }
+storage: { state: memory, cache: 32MB, writeBuffer: 16MB }
 crypto: { scheme: ed25519 }
 costs: costs.yaml
 runtime: { start: cold }
 workload:
   client: { host: here, protocol: grpc }
-  transactionSize: 250B
-  accounts: { count: 30000 }
-  stages: [ { rate: 7560/s, for: rest } ]
+  transactionSize: 128B
+  accounts: { count: 300000 }
+  stages: [ { rate: 4238/s, for: rest } ]

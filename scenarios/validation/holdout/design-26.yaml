@@ -7,13 +7,13 @@ drain: 3s
 deployment:
   hosts: [ { id: here, cores: 2, memory: 25273MB } ]
   containers:
-    - { role: validator, count: 1, nodes: 5, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
-    - { role: business, count: 1, nodes: 1, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
+    - { role: validator, count: 1, nodes: 1, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
+    - { role: business, count: 1, nodes: 2, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
     - { role: slim, count: 1, nodes: 1, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
 network: { nic: 25Gbps, default: { latency: 10us }, local: { latency: 10us, bandwidth: 25Gbps } }
-consensus: { electionTimeout: 2s, heartbeat: 200ms, dissemination: leader }
-batching: { maxDelay: 20ms }
-storage: { state: memory, cache: 32MB, writeBuffer: 8MB }
+consensus: { electionTimeout: 2s, heartbeat: 50ms, dissemination: parallel }
+batching: { maxDelay: 14ms }
+storage: { state: disk, cache: 8MB, writeBuffer: 8MB }
 crypto: { scheme: ed25519 }
 costs: costs.yaml
 runtime: { start: cold }
@@ -21,4 +21,4 @@ workload:
   client: { host: here, protocol: grpc-batch }
   transactionSize: 250B
   accounts: { count: 300000 }
-  stages: [ { rate: 302/s, for: rest } ]
+  stages: [ { rate: 728/s, for: rest } ]

@@ -7,18 +7,18 @@ drain: 3s
 deployment:
   hosts: [ { id: here, cores: 2, memory: 25273MB } ]
   containers:
-    - { role: validator, count: 1, nodes: 4, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
+    - { role: validator, count: 1, nodes: 1, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
     - { role: business, count: 1, nodes: 1, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
-    - { role: slim, count: 1, nodes: 1, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
+    - { role: slim, count: 1, nodes: 3, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
 network: { nic: 25Gbps, default: { latency: 10us }, local: { latency: 10us, bandwidth: 25Gbps } }
 consensus: { electionTimeout: 2s, heartbeat: 200ms, dissemination: parallel }
-batching: { maxDelay: 5ms }
-storage: { state: memory, cache: 32MB, writeBuffer: 64MB, checkpointInterval: 4s, nonces: ordered }
+batching: { maxDelay: 11ms }
+storage: { state: memory, cache: 8MB, writeBuffer: 8MB, checkpointInterval: 4s, nonces: ordered }
 crypto: { scheme: none }
 costs: costs.yaml
 runtime: { start: cold }
 workload:
-  client: { host: here, protocol: grpc-batch }
-  transactionSize: 128B
+  client: { host: here, protocol: driver }
+  transactionSize: 250B
   accounts: { count: 1000000 }
-  stages: [ { rate: 616428/s, for: rest } ]
+  stages: [ { rate: 438360/s, for: rest } ]

@@ -7,18 +7,17 @@ drain: 3s
 deployment:
   hosts: [ { id: here, cores: 2, memory: 25273MB } ]
   containers:
-    - { role: validator, count: 1, nodes: 7, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
-    - { role: business, count: 1, nodes: 1, cores: 0.7, memory: 1GB, host: here, cpuLimit: quota }
-    - { role: slim, count: 1, nodes: 1, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
+    - { role: validator, count: 1, nodes: 1, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
+    - { role: business, count: 1, nodes: 1, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
 network: { nic: 25Gbps, default: { latency: 10us }, local: { latency: 10us, bandwidth: 25Gbps } }
 consensus: { electionTimeout: 2s, heartbeat: 200ms, dissemination: leader }
-batching: { maxDelay: 5ms }
-storage: { state: memory, cache: 8MB, writeBuffer: 64MB }
+batching: { maxDelay: 9ms }
+storage: { state: disk, cache: 32MB, writeBuffer: 8MB }
 crypto: { scheme: none }
 costs: costs.yaml
 runtime: { start: cold }
 workload:
-  client: { host: here, protocol: grpc }
-  transactionSize: 600B
-  accounts: { count: 100000 }
-  stages: [ { rate: 20/s, for: rest } ]
+  client: { host: here, protocol: driver }
+  transactionSize: 1500B
+  accounts: { count: 30000 }
+  stages: [ { rate: 2086/s, for: rest } ]

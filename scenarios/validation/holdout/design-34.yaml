@@ -1,24 +1,24 @@
 schema: aurigraph.sim/1
 name: design-34
 seed: 34
-warmup: 14s
+warmup: 18s
 duration: 18s
 drain: 3s
 deployment:
   hosts: [ { id: here, cores: 2, memory: 25273MB } ]
   containers:
-    - { role: validator, count: 1, nodes: 3, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
-    - { role: business, count: 1, nodes: 1, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
-    - { role: slim, count: 1, nodes: 1, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
+    - { role: validator, count: 1, nodes: 1, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
+    - { role: business, count: 1, nodes: 2, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
+    - { role: slim, count: 1, nodes: 3, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
 network: { nic: 25Gbps, default: { latency: 10us }, local: { latency: 10us, bandwidth: 25Gbps } }
-consensus: { electionTimeout: 2s, heartbeat: 200ms, dissemination: leader }
-batching: { maxDelay: 12ms }
-storage: { state: disk, cache: 32MB, writeBuffer: 8MB }
+consensus: { electionTimeout: 2s, heartbeat: 50ms, dissemination: parallel }
+batching: { maxDelay: 48ms }
+storage: { state: disk, cache: 32MB, writeBuffer: 16MB }
 crypto: { scheme: none }
 costs: costs.yaml
 runtime: { start: cold }
 workload:
-  client: { host: here, protocol: grpc-batch }
-  transactionSize: 128B
-  accounts: { count: 100000 }
-  stages: [ { rate: 15837/s, for: rest } ]
+  client: { host: here, protocol: grpc }
+  transactionSize: 250B
+  accounts: { count: 30000 }
+  stages: [ { rate: 7636/s, for: rest } ]

@@ -1,23 +1,23 @@
 schema: aurigraph.sim/1
 name: design-40
 seed: 40
-warmup: 18s
+warmup: 14s
 duration: 18s
 drain: 3s
 deployment:
   hosts: [ { id: here, cores: 2, memory: 25273MB } ]
   containers:
-    - { role: validator, count: 5, nodes: 1, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
+    - { role: validator, count: 1, nodes: 7, cores: 2, memory: 2GB, host: here, cpuLimit: quota }
     - { role: business, count: 1, nodes: 1, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
 network: { nic: 25Gbps, default: { latency: 10us }, local: { latency: 10us, bandwidth: 25Gbps } }
-consensus: { electionTimeout: 2s, heartbeat: 200ms, dissemination: parallel }
-batching: { maxDelay: 19ms }
-storage: { state: disk, cache: 8MB, writeBuffer: 16MB }
-crypto: { scheme: ed25519 }
+consensus: { electionTimeout: 2s, heartbeat: 50ms, dissemination: leader }
+batching: { maxDelay: 26ms }
+storage: { state: memory, cache: 8MB, writeBuffer: 64MB, checkpointInterval: 4s, nonces: ordered }
+crypto: { scheme: none }
 costs: costs.yaml
 runtime: { start: cold }
 workload:
-  client: { host: here, protocol: http }
+  client: { host: here, protocol: driver }
   transactionSize: 128B
-  accounts: { count: 30000 }
-  stages: [ { rate: 6749/s, for: rest } ]
+  accounts: { count: 1000000 }
+  stages: [ { rate: 434330/s, for: rest } ]

@@ -74,6 +74,9 @@ public sealed class ErrorFactorsTests
         var range = new ValidatedRange(new DesignSize(2, 50, 1), new DesignSize(12, 20_000, 500));
 
         Assert.Null(range.Outside(new DesignSize(24, 40_000, 1_000)));
+        Assert.Null(range.Outside(new DesignSize(65, 1_000, 10), scaleModelNodes: 65));
+        Assert.StartsWith("66 nodes", range.Outside(new DesignSize(66, 1_000, 10), scaleModelNodes: 65), StringComparison.Ordinal);
+        Assert.StartsWith("50K TPS", range.Outside(new DesignSize(65, 50_000, 10), scaleModelNodes: 65), StringComparison.Ordinal);
         Assert.Equal("51 nodes (validated: 2 nodes to 12 nodes), 10 TPS (validated: 50 TPS to 20K TPS), "
             + "1,001 per batch (validated: 1 per batch to 500 per batch)",
             range.Outside(new DesignSize(51, 10, 1_001)));

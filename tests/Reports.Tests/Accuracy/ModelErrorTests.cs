@@ -40,6 +40,20 @@ public sealed class ModelErrorTests
         Assert.Equal(SampleResult.Result.Warnings, result.Warnings);
     }
 
+    [Theory]
+    [InlineData(12, false)]
+    [InlineData(51, true)]
+    public void A_run_says_if_only_scale_models_have_as_many_nodes(int nodes, bool isSaid)
+    {
+        RunResult result = RunIntervals.AddTo(SampleResult.Result, SampleResult.Experiment, Ledger) with
+        {
+            Nodes = [.. Enumerable.Repeat(SampleResult.Result.Nodes[0], nodes)],
+            OutsideValidated = null,
+        };
+
+        Assert.Equal(isSaid, LedgerWords.Untested(result)?.Contains("slow motion", StringComparison.Ordinal) ?? false);
+    }
+
     [Fact]
     public void The_finality_of_an_overloaded_run_has_no_interval()
     {

@@ -131,16 +131,18 @@ public sealed class LiveLedgerTests : IDisposable
         Assert.Matches(@"^  finality p50 +1 +50 % +−50 % +−50 % +40 % \(1\) ", Lines()[2]);
     }
 
-    [Fact]
-    public void The_summary_that_the_program_contains_is_that_of_the_rows_of_its_ledger()
+    [Theory]
+    [InlineData("live")]
+    [InlineData("scale")]
+    public void The_summary_that_the_program_contains_is_that_of_the_rows_of_its_ledger(string name)
     {
-        string folder = Path.Combine(RepositoryFolder.Root, "scenarios", "validation", "live");
+        string folder = Path.Combine(RepositoryFolder.Root, "scenarios", "validation", name);
         string ofRows = ErrorLedgerFile.Text(new LedgerFolder(folder).Summary());
         if (Environment.GetEnvironmentVariable("AURIGRAPH_APPROVE") == "1")
             File.WriteAllText(Path.Combine(folder, ErrorLedgerFile.Name), ofRows);
 
         Assert.Equal(ofRows, File.ReadAllText(Path.Combine(folder, ErrorLedgerFile.Name)));
-        Assert.Equal(ofRows, ErrorLedgerFile.Text(ErrorLedger.Shipped));
+        Assert.Equal(ofRows, ErrorLedgerFile.Text(name == "live" ? ErrorLedger.Shipped : ErrorLedger.Shipped.ScaleModels!));
     }
 
     public void Dispose() => _files.Dispose();

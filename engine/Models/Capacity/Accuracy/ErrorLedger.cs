@@ -8,10 +8,15 @@ namespace Aurigraph.Capacity.Accuracy;
 /// <param name="Range">The sizes of the designs; null if there is none.</param>
 public sealed record ErrorLedger(int Designs, IReadOnlyList<MetricError> Metrics, ValidatedRange? Range)
 {
-    private static readonly Lazy<ErrorLedger> Embedded = new(ErrorLedgerFile.ReadEmbedded);
+    private static readonly Lazy<ErrorLedger> Embedded = new(() =>
+        ErrorLedgerFile.ReadEmbedded("live") with { ScaleModels = ErrorLedgerFile.ReadEmbedded("scale") });
 
     /// <summary>The ledger of scenarios/validation/live, which the program contains.</summary>
     public static ErrorLedger Shipped => Embedded.Value;
+
+    /// <summary>The ledger of large designs that ran in slow motion; null if there is none. They widen only the range of nodes, and no
+    /// interval, because they saturate nothing.</summary>
+    public ErrorLedger? ScaleModels { get; init; }
 
     /// <summary>The shipped ledger for an experiment's kind of clients, or null. It was measured with this project's node, so it says
     /// nothing about cost tables that describe other software.</summary>
@@ -25,5 +30,6 @@ public sealed record ErrorLedger(int Designs, IReadOnlyList<MetricError> Metrics
     public MetricError? ErrorOf(LedgerMetric metric) => Metrics.FirstOrDefault(m => m.Metric == metric);
 
     /// <summary>Names what is far outside the validated range when a design commits a rate; null if nothing is.</summary>
-    public string? Outside(ExperimentDefinition design, double tps) => Range?.Outside(DesignSize.Of(design, tps));
+    public string? Outside(ExperimentDefinition design, double tps) =>
+        Range?.Outside(DesignSize.Of(design, tps), ScaleModels?.Range?.Most.Nodes ?? 0);
 }

@@ -37,9 +37,9 @@ public static class ErrorLedgerFile
             file["range"] is { } range ? new ValidatedRange(Size(range["least"]!), Size(range["most"]!)) : null);
     }
 
-    internal static ErrorLedger ReadEmbedded()
+    internal static ErrorLedger ReadEmbedded(string folder)
     {
-        using var reader = new StreamReader(typeof(ErrorLedgerFile).Assembly.GetManifestResourceStream(Name)!);
+        using var reader = new StreamReader(typeof(ErrorLedgerFile).Assembly.GetManifestResourceStream($"{folder}.{Name}")!);
         return Read(reader.ReadToEnd());
     }
 

@@ -15,15 +15,22 @@ public sealed record ValidatedRange(DesignSize Least, DesignSize Most)
         new DesignSize(sizes.Min(s => s.Nodes), sizes.Min(s => s.Tps), sizes.Min(s => s.BatchTransactions)),
         new DesignSize(sizes.Max(s => s.Nodes), sizes.Max(s => s.Tps), sizes.Max(s => s.BatchTransactions)));
 
+    /// <summary>Whether so many nodes are far above the range.</summary>
+    public bool IsFarAbove(double nodes) => nodes > Most.Nodes * Far;
+
     /// <summary>Names what is far outside, such as "51 nodes (validated: 2 nodes to 12 nodes)"; null if nothing is.</summary>
-    public string? Outside(DesignSize size)
+    /// <param name="size">The size of a design.</param>
+    /// <param name="scaleModelNodes">The most nodes of a scale model that was validated; 0 if none was.</param>
+    public string? Outside(DesignSize size, double scaleModelNodes = 0)
     {
         IEnumerable<string> Check(Func<DesignSize, double> figure, Func<double, string> format) =>
             figure(size) > figure(Most) * Far || figure(size) < figure(Least) / Far
                 ? [$"{format(figure(size))} (validated: {NumberFormat.Range(format(figure(Least)), format(figure(Most)))})"] : [];
+        bool isScaled = IsFarAbove(size.Nodes) && size.Nodes <= scaleModelNodes;
         string[] far =
         [
-            .. Check(s => s.Nodes, nodes => Counted.Of((long)nodes, "node")), .. Check(s => s.Tps, tps => $"{NumberFormat.Short(tps)} TPS"),
+            .. isScaled ? [] : Check(s => s.Nodes, nodes => Counted.Of((long)nodes, "node")),
+            .. Check(s => s.Tps, tps => $"{NumberFormat.Short(tps)} TPS"),
             .. Check(s => s.BatchTransactions, count => $"{NumberFormat.Count(count)} per batch"),
         ];
         return far.Length == 0 ? null : string.Join(", ", far);

@@ -47,7 +47,7 @@ public sealed class PlanStudy(LoadedScenario scenario, PlanTarget target, PlanRu
     /// <param name="withGuesses">Whether to list the guesses that the gain depends on.</param>
     public Plan Describe(Plan plan, bool withGuesses = true)
     {
-        plan = plan with { OutsideValidated = Ledger?.Outside(plan.Experiment, plan.Target.Tps) };
+        plan = plan with { OutsideValidated = Ledger?.Range?.Outside(DesignSize.Of(plan.Experiment, plan.Target.Tps)) };
         // A draw in which the nodes are faster than the model by a factor needs only that much less of the model.
         int draw = 0;
         PlanTarget OfNextDraw() => Error is { } error ? plan.Target with { Tps = plan.Target.Tps / error.OfDraw(draw++) } : plan.Target;
@@ -75,7 +75,7 @@ public sealed class PlanStudy(LoadedScenario scenario, PlanTarget target, PlanRu
         var assurance = Assurance.Of(plan, Read(plan).Draws!, Planner, Error);
         Plan described = plan with
         {
-            OutsideValidated = Ledger?.Outside(plan.Experiment, plan.Target.Tps),
+            OutsideValidated = Ledger?.Range?.Outside(DesignSize.Of(plan.Experiment, plan.Target.Tps)),
             HighestTps = WithError(plan.Highest),
             DrawnTps = PlanChances.Spread(assurance.Rates),
             Chances = new PlanChances(assurance.Rates.Count, assurance.Held, null),
