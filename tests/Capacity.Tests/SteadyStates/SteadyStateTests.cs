@@ -94,6 +94,21 @@ public sealed class SteadyStateTests
         Assert.Equal(loss > 0, verdict.Reason.StartsWith("business-2 does not keep up", StringComparison.Ordinal));
     }
 
+    [Theory]
+    [InlineData(0, SteadyOutcome.Sustained)]
+    [InlineData(3, SteadyOutcome.Unsettled)]
+    public void With_slack_a_slowly_growing_backlog_counts_only_if_finality_grows_too(double msPerSecond, SteadyOutcome outcome)
+    {
+        double[] seconds = [.. Enumerable.Range(1, 110).Select(i => i * SteadinessSeries.SliceSeconds)];
+        SteadinessSeries series = Steady.Steadiness! with
+        {
+            InFlight = [.. seconds.Select(s => 100 + (long)(3 * s))],
+            MeanFinality = [.. seconds.Select(s => (double?)(100 + (msPerSecond * s)))],
+        };
+
+        Assert.Equal(outcome, SteadyState.Judge(Experiment, Steady with { Steadiness = series }, 0.002).Outcome);
+    }
+
     [Fact]
     public void A_stopped_run_is_not_sustained() => Assert.Equal(SteadyOutcome.Overloaded, Judge(Steady with { Partial = true }).Outcome);
 

@@ -30,7 +30,9 @@ public sealed class HostFilesTests
         string[] quota = Lines("hosts/a/systemd/aurigraph-two-business-container-1.service");
 
         Assert.All((string[])["CPUQuota=150%", "CPUQuotaPeriodSec=100000us", "MemoryMax=2000000000", "MemorySwapMax=0", "DynamicUser=yes",
-            .. NodeVariables.All.Select(v => $"Environment={v.Key}={v.Value}")], line => Assert.Contains(line, quota));
+            "Environment=DOTNET_GCGen0MaxBudget=4000000",
+            .. NodeVariables.All.Where(v => v.Key != "DOTNET_GCGen0MaxBudget").Select(v => $"Environment={v.Key}={v.Value}")],
+            line => Assert.Contains(line, quota));
         Assert.Contains(quota, l => l.EndsWith(" --id business-1 --id business-2", StringComparison.Ordinal));
         Assert.DoesNotContain(quota, l => l.StartsWith("AllowedCPUs", StringComparison.Ordinal));
         Assert.Contains("AllowedCPUs=2-3", Lines("hosts/a/systemd/aurigraph-two-validator-container-2.service"));

@@ -76,12 +76,21 @@ public static class SteadyState
         if (FillTrend.First(series.Fills, from, series.StepSeconds) is { } fills)
             return Filling(fills);
         SteadyVerdict verdict = grows ? new SteadyVerdict(SteadyOutcome.Unsettled, growth) : Settled(series, from, Tolerance(experiment));
-        if (slack > 0 && trend.Slope < slack * offered)
+        if (slack > 0 && (trend.Slope < slack * offered || (grows && HasLevelFinality(series, from))))
             verdict = new SteadyVerdict(SteadyOutcome.Sustained, "");
         bool isDoubtful = final < FinalShareSufficient || FillTrend.MayBeGrowing(series.Fills, from)
             || lags.Any(l => l.Share > Math.Max(LagGrowthSuspect, slack));
         return verdict.Outcome == SteadyOutcome.Sustained ? verdict with { IsDoubtful = isDoubtful }
             : verdict with { IsTrendOfBacklog = trend.Slope > 0 };
+    }
+
+    /// <summary>A backlog rises and falls with each batch. If batches close almost in step with the samples, it seems to grow slowly. A
+    /// backlog that really grows also delays each transaction more than the one before.</summary>
+    private static bool HasLevelFinality(SteadinessSeries series, int from)
+    {
+        double?[] means = [.. series.MeanFinality.Skip(from)];
+        double[] seconds = [.. means.OfType<double>().Select(milliseconds => milliseconds / 1e3)];
+        return seconds.Length == means.Length && BacklogTrend.Of(seconds, series.StepSeconds).Slope < GrowthMin;
     }
 
     /// <summary>The verdict on a run that fell short of its queries; null if it did not.</summary>
