@@ -221,7 +221,7 @@ internal sealed class LiveResultBuilder(
             yield return new Warning("consensus.no-leader", "No leader had a quorum behind it when the run ended.");
     }
 
-    /// <summary>A node adds up the times of its syncs, although its log and its checkpoint may sync at once.</summary>
+    /// <summary>A sync is counted when it ends, so a window can include time from before its start.</summary>
     private static double DiskShare(UsageSample[] used, double nanoseconds) =>
         used.Length == 0 ? 0 : Math.Min(1, used.Max(u => u.DiskBusyNanoseconds) / nanoseconds);
 }

@@ -8,9 +8,7 @@ public sealed class StorageCounters
 {
     private readonly ConcurrentQueue<Func<long>> _writers = new();
     private long _bytesWritten;
-    private long _syncs;
     private long _writes;
-    private long _syncNanoseconds;
     private long _lookups;
     private long _dataBlocks;
     private long _otherBlocks;
@@ -21,10 +19,13 @@ public sealed class StorageCounters
     public long BytesWritten => Interlocked.Read(ref _bytesWritten);
 
     /// <summary>Number of syncs.</summary>
-    public long Syncs => Interlocked.Read(ref _syncs);
+    public long Syncs => SyncTimes.Count;
 
     /// <summary>Total time of all syncs, nanoseconds.</summary>
-    public long SyncNanoseconds => Interlocked.Read(ref _syncNanoseconds);
+    public long SyncNanoseconds => SyncTimes.TotalNanoseconds;
+
+    /// <summary>The time during which at least one sync was running, in nanoseconds.</summary>
+    public long BusyNanoseconds => SyncTimes.BusyNanoseconds;
 
     /// <summary>Number of acknowledged writes; many share a sync.</summary>
     public long Writes => Interlocked.Read(ref _writes);
@@ -45,6 +46,8 @@ public sealed class StorageCounters
     /// tell.</summary>
     public long WriterNanoseconds => _writers.Sum(clock => clock());
 
+    internal SyncTimes SyncTimes { get; } = new();
+
     /// <summary>Counts a thread as a writer, by its CPU time in nanoseconds. A store has a fixed number of them.</summary>
     internal void AddWriter(Func<long> clock) => _writers.Enqueue(clock);
 
@@ -59,10 +62,4 @@ public sealed class StorageCounters
     internal void Wrote(long bytes) => Interlocked.Add(ref _bytesWritten, bytes);
 
     internal void Acknowledged(long writes) => Interlocked.Add(ref _writes, writes);
-
-    internal void Synced(long nanoseconds)
-    {
-        Interlocked.Increment(ref _syncs);
-        Interlocked.Add(ref _syncNanoseconds, nanoseconds);
-    }
 }

@@ -50,7 +50,7 @@ internal sealed class NodeCounters(
             SentBytes = counts.Lanes.Sum(l => l.SentBytes),
             ReceivedBytes = counts.Lanes.Sum(l => l.ReceivedBytes),
             WrittenBytes = storage.Counters.BytesWritten,
-            DiskBusyNanoseconds = storage.Counters.SyncNanoseconds,
+            DiskBusyNanoseconds = storage.Counters.BusyNanoseconds,
             Memory = Held(counts),
             Store = StoreUsed(),
             Runtime = new RuntimeUse { WriterNanoseconds = storage.Counters.WriterNanoseconds },

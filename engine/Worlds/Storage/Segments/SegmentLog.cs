@@ -186,8 +186,7 @@ internal sealed partial class SegmentLog : IDisposable
 
     private void SyncFile(Segment segment)
     {
-        long started = _folder.Machine.Nanoseconds;
-        segment.File.Sync();
-        _counters.Synced(_folder.Machine.Nanoseconds - started);
+        using (_counters.SyncTimes.Time(_folder.Machine))
+            segment.File.Sync();
     }
 }

@@ -186,9 +186,7 @@ internal sealed class DatabaseStateStore : IStateStore, IDisposable
 
     private void Commit()
     {
-        long started = _folder.Machine.Nanoseconds;
-        _counters.Wrote(_database.Commit(_isSynced));
-        if (_isSynced)
-            _counters.Synced(_folder.Machine.Nanoseconds - started);
+        using (_isSynced ? _counters.SyncTimes.Time(_folder.Machine) : default)
+            _counters.Wrote(_database.Commit(_isSynced));
     }
 }

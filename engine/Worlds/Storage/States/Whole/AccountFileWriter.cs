@@ -54,14 +54,15 @@ internal sealed class AccountFileWriter(StorePath folder, WholeMark mark, StateS
     private void WritePiece()
     {
         settings.Disk?.BeforeWrite();
-        long started = folder.Machine.Nanoseconds;
-        _file.Write(_piece.AsSpan(0, _filled), _written);
-        counters.Wrote(_filled);
-        (_written, _filled) = (_written + _filled, 0);
-        if (!settings.IsSynced)
-            return;
-        _file.Sync();
-        counters.Synced(folder.Machine.Nanoseconds - started);
+        using (settings.IsSynced ? counters.SyncTimes.Time(folder.Machine) : default)
+        {
+            _file.Write(_piece.AsSpan(0, _filled), _written);
+            counters.Wrote(_filled);
+            (_written, _filled) = (_written + _filled, 0);
+            if (!settings.IsSynced)
+                return;
+            _file.Sync();
+        }
         _file.Uncache();
         if (IsComplete)
             folder.SyncFolder();
