@@ -1,3 +1,5 @@
+using Aurigraph.Calibration.Calibrating;
+
 namespace Aurigraph.Calibration;
 
 /// <summary>How much time a calibration may take.</summary>
@@ -9,6 +11,12 @@ namespace Aurigraph.Calibration;
 /// <param name="DiskTime">Time for these samples. They are taken in rounds, and a round is always completed.</param>
 public sealed record CalibrationEffort(int Rounds, TimeSpan ProcessorTime, TimeSpan KernelTime, int DiskSamples, TimeSpan DiskTime)
 {
+    /// <summary>How long a calibration takes unless the user asks for more, in minutes.</summary>
+    public const int UsualMinutes = 10;
+
+    /// <summary>The longest calibration, in minutes.</summary>
+    public const int MinutesMax = 120;
+
     /// <summary>Takes about 40 s, even on a busy machine. The reference networks need the rest of ten minutes.</summary>
     public static CalibrationEffort Full { get; } =
         new(300, TimeSpan.FromSeconds(20), TimeSpan.FromSeconds(5), 30, TimeSpan.FromSeconds(12));
@@ -19,4 +27,24 @@ public sealed record CalibrationEffort(int Rounds, TimeSpan ProcessorTime, TimeS
 
     /// <summary>The shortest calibration that still measures everything, for tests.</summary>
     public static CalibrationEffort Quick { get; } = new(2, TimeSpan.FromSeconds(60), TimeSpan.Zero, 2, TimeSpan.FromSeconds(30));
+
+    /// <summary>Time for all reference networks.</summary>
+    internal TimeSpan NetworkTime { get; init; } = TimeSpan.FromSeconds(ReferenceSchedule.BudgetSeconds);
+
+    /// <summary><see cref="Full"/>, with every part stretched in proportion.</summary>
+    /// <param name="minutes">The time for the whole calibration, from <see cref="UsualMinutes"/> to <see cref="MinutesMax"/>.</param>
+    /// <exception cref="ArgumentOutOfRangeException">It is outside that range.</exception>
+    public static CalibrationEffort Lasting(int minutes)
+    {
+        ArgumentOutOfRangeException.ThrowIfLessThan(minutes, UsualMinutes);
+        ArgumentOutOfRangeException.ThrowIfGreaterThan(minutes, MinutesMax);
+        double stretch = (double)minutes / UsualMinutes;
+        return Full with
+        {
+            ProcessorTime = Full.ProcessorTime * stretch,
+            KernelTime = Full.KernelTime * stretch,
+            DiskTime = Full.DiskTime * stretch,
+            NetworkTime = Full.NetworkTime * stretch,
+        };
+    }
 }

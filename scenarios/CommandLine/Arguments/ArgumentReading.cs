@@ -73,13 +73,13 @@ internal sealed class ArgumentReading(CommandResult command)
         return otherwise;
     }
 
-    /// <summary>Reads a whole number of at least 1.</summary>
-    public int Count(Option option, int max, int otherwise)
+    /// <summary>Reads a whole number of at least 1, or of another positive minimum.</summary>
+    public int Count(Option option, int max, int otherwise, int min = 1)
     {
-        int count = (int)Whole(option, (ulong)max, (ulong)otherwise, $"from 1 to {max}");
-        if (count > 0)
+        int count = (int)Whole(option, (ulong)max, (ulong)otherwise, $"from {min} to {max}");
+        if (count >= min)
             return count;
-        Add(option, $"a whole number from 1 to {max} was expected, for example {option.Name} {otherwise}");
+        Add(option, $"a whole number from {min} to {max} was expected, for example {option.Name} {otherwise}");
         return otherwise;
     }
 

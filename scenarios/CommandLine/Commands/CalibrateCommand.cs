@@ -54,9 +54,16 @@ internal static class CalibrateCommand
         {
             Description = "Times only the application of your own program, in seconds. The table of --out keeps its other costs.",
         };
+        var minutes = new Option<string>("--minutes")
+        {
+            Description = $"Measures for about this long, {CalibrationEffort.UsualMinutes} to {CalibrationEffort.MinutesMax}. " +
+                $"More time helps on a slow or shared machine. Default: {CalibrationEffort.UsualMinutes}.",
+            HelpName = "N",
+        };
         var command = new Command("calibrate", Description) { output, folder, quick, application, json, ids };
+        ArgumentReading.Declare(command, [minutes], reading => EffortIn(reading, minutes));
         var hosts = new HostOptions(command, "Measures the machines of workers instead, and the latency and bandwidth between them", null);
-        var monitoring = new MonitoringOptions(command, output, quick, folder, hosts.Cluster, application);
+        var monitoring = new MonitoringOptions(command, output, quick, folder, hosts.Cluster, application, minutes);
         command.Validators.Add(parsed =>
         {
             if (parsed.GetValue(quick) && parsed.GetResult(output) is not null)
@@ -68,6 +75,9 @@ internal static class CalibrateCommand
             if (parsed.GetValue(application)
                 && (parsed.GetValue(quick) || parsed.GetValue(hosts.Cluster) || parsed.GetResult(folder) is not null))
                 parsed.AddError("--application: it measures nothing else; remove --quick, --cluster and --dir.");
+            if (parsed.GetResult(minutes) is not null
+                && (parsed.GetValue(quick) || parsed.GetValue(hosts.Cluster) || parsed.GetValue(application)))
+                parsed.AddError("--minutes: it is for a full calibration of this machine; remove --quick, --cluster and --application.");
             if (parsed.GetValue(ids) is { } named && (!parsed.GetValue(hosts.Cluster) || !named.Split(',').All(HostOffer.IsId)))
                 parsed.AddError("--hosts: it needs --cluster, and IDs of hosts with commas between them, such as h1,h2,h3.");
         });
@@ -80,9 +90,13 @@ internal static class CalibrateCommand
             ? Guarded(interrupt => OfApplication(parsed.GetValue(output), parsed.GetValue(json), interrupt))
             : parsed.GetValue(quick)
             ? Guarded(interrupt => Quick(parsed.GetValue(json), interrupt))
-            : Guarded(interrupt => Full(parsed.GetValue(output), parsed.GetValue(folder) ?? ".", parsed.GetValue(json), interrupt)));
+            : Guarded(interrupt => Full(parsed.GetValue(output), parsed.GetValue(folder) ?? ".",
+                EffortIn(new ArgumentReading(parsed.CommandResult), minutes), parsed.GetValue(json), interrupt)));
         return command;
     }
+
+    private static CalibrationEffort EffortIn(ArgumentReading reading, Option minutes) => CalibrationEffort.Lasting(
+        reading.Count(minutes, CalibrationEffort.MinutesMax, CalibrationEffort.UsualMinutes, min: CalibrationEffort.UsualMinutes));
 
     private static int Guarded(Func<CancellationToken, int> measure)
     {
@@ -106,11 +120,11 @@ internal static class CalibrateCommand
         }
     }
 
-    private static int Full(string? output, string folder, bool json, CancellationToken interrupt)
+    private static int Full(string? output, string folder, CalibrationEffort effort, bool json, CancellationToken interrupt)
     {
         CostTableTarget? target = output is null ? null : CostTableTarget.Checked(output);
         CostTableTarget.EnsureFolder(folder);
-        var calibration = MachineCalibration.Run(ReferenceNetwork.All, CalibrationEffort.Full, folder, new ProgressDisplay(), interrupt);
+        var calibration = MachineCalibration.Run(ReferenceNetwork.All, effort, folder, new ProgressDisplay(), interrupt);
         CalibrationResult result = calibration.Result;
         CostTableContent table = calibration.Table(target?.TableName ?? CalibratedTable.DefaultName, ThisMachine.Environment);
         if (json)

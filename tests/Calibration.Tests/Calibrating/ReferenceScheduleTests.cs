@@ -35,9 +35,29 @@ public class ReferenceScheduleTests
         Assert.False(schedule.HasTimeFor(ran[0]));
     }
 
-    private static (ReferenceSchedule Schedule, List<ReferenceNetwork> Ran) RunAll(double overhead)
+    [Fact]
+    public void With_more_time_a_slow_machine_runs_every_network_in_full_and_then_repeats_them_in_turn()
     {
-        var schedule = new ReferenceSchedule(ReferenceNetwork.All);
+        const double Overhead = 10, Budget = 1_500;
+        (ReferenceSchedule schedule, List<ReferenceNetwork> ran) = RunAll(Overhead, Budget);
+
+        foreach (ReferenceNetwork network in schedule.Repeats())
+        {
+            ran.Add(network);
+            schedule.Ran(network, TimeSpan.FromSeconds(network.LoadSeconds + Overhead));
+        }
+
+        Assert.Equal([.. ReferenceNetwork.All, .. ReferenceNetwork.All], ran.Take(2 * ReferenceNetwork.All.Count));
+        Assert.InRange(ran.Sum(n => n.LoadSeconds + Overhead), Budget - 40, Budget);
+    }
+
+    [Fact]
+    public void Without_more_time_a_fast_machine_ends_early() => Assert.Empty(RunAll(overhead: 2).Schedule.Repeats());
+
+    private static (ReferenceSchedule Schedule, List<ReferenceNetwork> Ran) RunAll(
+        double overhead, double budget = ReferenceSchedule.BudgetSeconds)
+    {
+        var schedule = new ReferenceSchedule(ReferenceNetwork.All, budget);
         List<ReferenceNetwork> ran = [];
         while (ran.Count < ReferenceNetwork.All.Count)
         {

@@ -27,7 +27,7 @@ public sealed record MachineCalibration(CalibrationResult Result, IReadOnlyList<
 
     /// <summary>Runs a calibration.</summary>
     /// <param name="networks">The reference networks to run, at least one.</param>
-    /// <param name="effort">The time for single operations.</param>
+    /// <param name="effort">The time for each part.</param>
     /// <param name="folder">A folder on the disk to measure. All files written there are deleted.</param>
     /// <param name="display">Shows the progress.</param>
     /// <param name="cancellation">Cancels the calibration.</param>
@@ -45,7 +45,7 @@ public sealed record MachineCalibration(CalibrationResult Result, IReadOnlyList<
             timed = new Calibrator(effort, progress.Show, cancellation).Run(folder) with { Application = application };
         double yield = SiblingThreads.Yield();
         using var runner = new ReferenceRunner(TableOf(timed), folder, display, cancellation);
-        IReadOnlyList<(ExperimentDefinition Experiment, LiveOutcome Seen)> runs = runner.Run(networks);
+        IReadOnlyList<(ExperimentDefinition Experiment, LiveOutcome Seen)> runs = runner.Run(networks, effort.NetworkTime);
         display.Say("Fitting the costs.");
         var fit = ReferenceCosts.Of([.. runs.Select(r => ReferenceRun.Of(r.Experiment, r.Seen))], runner.Costs, cancellation);
         double busiest = runs.Max(r => r.Seen.Result.Containers.Sum(c => c.CpuUtilisation * c.Cores)) / Environment.ProcessorCount;

@@ -42,7 +42,7 @@ internal sealed class ReferenceRunner : IDisposable
     /// <summary>The networks whose best run was still disturbed.</summary>
     public IReadOnlyList<string> Disturbed => _disturbed;
 
-    /// <summary>The speed of the machine before each run. Only after <see cref="Run(IReadOnlyList{ReferenceNetwork})"/>.</summary>
+    /// <summary>The speed of the machine before each run. Only after <see cref="Run(IReadOnlyList{ReferenceNetwork}, TimeSpan)"/>.</summary>
     public SpeedDrift Drift => new(_checkTimes);
 
     /// <summary>Throws if the reference networks do not fit.</summary>
@@ -62,12 +62,12 @@ internal sealed class ReferenceRunner : IDisposable
         static string Text(long bytes) => ProcessBudget.Text(new ByteCount(bytes));
     }
 
-    /// <summary>Runs the networks.</summary>
+    /// <summary>Runs the networks in about a given time.</summary>
     /// <exception cref="LiveRunException">One of them failed.</exception>
     /// <exception cref="OperationCanceledException">The runs were cancelled.</exception>
-    public IReadOnlyList<(ExperimentDefinition Experiment, LiveOutcome Seen)> Run(IReadOnlyList<ReferenceNetwork> networks)
+    public IReadOnlyList<(ExperimentDefinition Experiment, LiveOutcome Seen)> Run(IReadOnlyList<ReferenceNetwork> networks, TimeSpan time)
     {
-        var schedule = new ReferenceSchedule(networks);
+        var schedule = new ReferenceSchedule(networks, time.TotalSeconds);
         var runs = new Attempt[networks.Count];
         for (int i = 0; i < runs.Length; i++)
             runs[i] = Timed(schedule.Next(), $"Reference network {i + 1} of {networks.Count}");
@@ -80,7 +80,8 @@ internal sealed class ReferenceRunner : IDisposable
                 runs[i] = again;
         }
         _disturbed.AddRange(runs.Where(r => r.IsDisturbed).Select(r => r.Experiment.Name));
-        return [.. runs.Select(r => (r.Experiment, r.Seen))];
+        Attempt[] repeats = [.. schedule.Repeats().Select(network => Timed(network, "There is time, so again"))];
+        return [.. runs.Concat(repeats.Where(r => !r.IsDisturbed)).Select(r => (r.Experiment, r.Seen))];
 
         Attempt Timed(ReferenceNetwork network, string title)
         {

@@ -1,11 +1,12 @@
 namespace Aurigraph.Calibration.Calibrating;
 
-/// <summary>Fits the reference networks into their share of a calibration's ten minutes. A slow machine needs longer to start and stop
+/// <summary>Fits the reference networks into their share of a calibration's time. A slow machine needs longer to start and stop
 /// processes, so it gets shorter runs.</summary>
 /// <param name="networks">The networks, in the order in which they run.</param>
-internal sealed class ReferenceSchedule(IReadOnlyList<ReferenceNetwork> networks)
+/// <param name="budgetSeconds">The time for all of them.</param>
+internal sealed class ReferenceSchedule(IReadOnlyList<ReferenceNetwork> networks, double budgetSeconds = ReferenceSchedule.BudgetSeconds)
 {
-    /// <summary>The time for all networks. The rest of the ten minutes is for timing single operations, and for the fit.</summary>
+    /// <summary>The usual time for all networks. The rest of ten minutes is for timing single operations, and for the fit.</summary>
     internal const double BudgetSeconds = 500;
 
     /// <summary>Shorter runs would measure little but the compiler, so a very slow machine exceeds the budget instead.</summary>
@@ -24,7 +25,7 @@ internal sealed class ReferenceSchedule(IReadOnlyList<ReferenceNetwork> networks
     public ReferenceNetwork Next()
     {
         ReferenceNetwork[] waiting = [.. networks.Skip(_runs)];
-        double available = BudgetSeconds - _spentSeconds - (waiting.Length * OverheadSeconds);
+        double available = budgetSeconds - _spentSeconds - (waiting.Length * OverheadSeconds);
         return waiting[0] with { Length = Math.Clamp(available / waiting.Sum(network => network.LoadSeconds), LengthMin, 1) };
     }
 
@@ -37,5 +38,13 @@ internal sealed class ReferenceSchedule(IReadOnlyList<ReferenceNetwork> networks
     }
 
     /// <summary>Whether another run of a network would end within the budget.</summary>
-    public bool HasTimeFor(ReferenceNetwork network) => _spentSeconds + OverheadSeconds + network.LoadSeconds <= BudgetSeconds;
+    public bool HasTimeFor(ReferenceNetwork network) => _spentSeconds + OverheadSeconds + network.LoadSeconds <= budgetSeconds;
+
+    /// <summary>The networks that run again in the time that the user has added, in turn. Runs that are minutes apart average out a
+    /// machine whose speed changes. Each must be reported to <see cref="Ran"/> before the next is taken.</summary>
+    public IEnumerable<ReferenceNetwork> Repeats()
+    {
+        for (int turn = 0; budgetSeconds > BudgetSeconds && HasTimeFor(networks[turn % networks.Count]); turn++)
+            yield return networks[turn % networks.Count];
+    }
 }
