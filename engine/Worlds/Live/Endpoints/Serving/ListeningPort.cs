@@ -28,9 +28,10 @@ internal sealed class ListeningPort : IAsyncDisposable
     public static async Task<ListeningPort> OpenAsync(
         EndpointContext context, int port, bool isGrpc, RequestDelegate handler, CancellationToken cancellation)
     {
+        SocketTransportOptions sockets = isGrpc ? LargeBuffers.NewSocketOptions() : new();
         // A request is served on the thread of the pool that reads it. Each further thread would cost a wake-up, and waiting
         // without a buffer a second system call.
-        SocketTransportOptions sockets = new() { UnsafePreferInlineScheduling = true, WaitForDataBeforeAllocatingBuffer = false };
+        (sockets.UnsafePreferInlineScheduling, sockets.WaitForDataBeforeAllocatingBuffer) = (true, false);
         KestrelServer server = new(
             Options.Create(Bounded(context, port, isGrpc)),
             new SocketTransportFactory(Options.Create(sockets), NullLoggerFactory.Instance),
