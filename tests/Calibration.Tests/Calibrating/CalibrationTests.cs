@@ -152,6 +152,22 @@ public class CalibrationTests
     }
 
     [Fact]
+    public void Under_overload_the_fit_counts_the_checks_and_the_applying_that_the_live_nodes_did()
+    {
+        const long Applied = 20_000;
+        ExperimentDefinition full = Read("full") with { Duration = Duration.FromSeconds(2) };
+        ReferenceRun live = Measured(full, full.Costs);
+        live = live with { CommittedTps = Applied / 2.0, Nodes = live.Nodes.ToDictionary(n => n.Key, n => Reporting(n.Value)) };
+
+        var counts = CostCounts.Sum(new PairedRun(live, new CountedRun(full, CancellationToken.None)).Nodes.Select(time => time.Counts));
+
+        Assert.Equal(Applied, counts[CostKey.VerifySignature], tolerance: 1);
+        Assert.Equal(live.Nodes.Count * Applied, counts[CostKey.ApplyPerTransaction], tolerance: 1);
+
+        static NodeUse Reporting(NodeUse node) => node with { InWindow = node.InWindow with { Store = new StoreUse(Applied, 0, 0, 0, 0) } };
+    }
+
+    [Fact]
     public void All_signature_schemes_get_the_factor_of_the_one_that_ran_live()
     {
         MeasuredCost[] timed = [Cost("verifySignature.ed25519", 40), Cost("verifySignature.ml-dsa-44", 100), Cost("messageConstant", 3)];

@@ -42,14 +42,14 @@ internal sealed record PairedRun(ReferenceRun Live, CountedRun Counted)
         }
     }
 
-    /// <summary>The CPU time that went to no process of the run. A core whose threads wait for reads looks idle, although a hypervisor
-    /// may be doing these reads on it.</summary>
+    /// <summary>The CPU time that went to no process of the run. A core whose threads wait for the disk looks idle, although a hypervisor
+    /// may be doing their reads and writes on it.</summary>
     public Observation Host
     {
         get
         {
             double window = Live.Experiment.Duration.Nanoseconds;
-            double cores = Live.OutsideCores + (Live.Experiment.Storage.IsOnDisk ? IdleCores : 0);
+            double cores = Live.OutsideCores + (Live.Experiment.Workload.Protocol.Polls() ? 0 : IdleCores);
             return new Observation(NameOf("the host"), AsCommitted(Counted.Hosts), cores * window, NoiseCoresOutside * window);
         }
     }
@@ -76,18 +76,19 @@ internal sealed record PairedRun(ReferenceRun Live, CountedRun Counted)
         }
     }
 
-    /// <summary>The work of the live run over that of the simulation. Overloaded nodes commit in bursts of seconds, so what all of them
-    /// have applied is the steadier measure.</summary>
+    /// <summary>The work of the live run over that of the simulation. Overloaded nodes commit in bursts of seconds, so what the
+    /// validators have applied is the steadier measure. Other nodes may lag in one run and keep up in the other.</summary>
     private double Pace
     {
         get
         {
-            NodeId[] executing = [.. Live.Nodes.Keys.Where(node => node.Role != NodeRole.Slim)];
-            double live = executing.Sum(node => Live.Nodes[node].InWindow.Store.Applied);
-            double simulated = Counted.InWindow(executing)[CostKey.ApplyPerTransaction];
+            NodeId[] validators = [.. Live.Experiment.Deployment.Nodes(NodeRole.Validator)];
+            double live = Applied(validators), simulated = Counted.InWindow(validators)[CostKey.ApplyPerTransaction];
             return live > 0 && simulated > 0 ? live / simulated : Live.CommittedTps / Math.Max(1, Counted.CommittedTps);
         }
     }
+
+    private double Applied(IEnumerable<NodeId> nodes) => nodes.Sum(node => Live.Nodes[node].InWindow.Store.Applied);
 
     private Observation AllocationOf(IGrouping<NodeRole, NodeId> role)
     {
@@ -99,7 +100,7 @@ internal sealed record PairedRun(ReferenceRun Live, CountedRun Counted)
     {
         int processes = Live.Experiment.Deployment.Containers.Where(c => c.Role == role.Key).Sum(c => c.Processes);
         foreach ((string threads, CostCounts counts, double nanoseconds) in ByThread(role))
-            yield return Cpu(threads, AsCommitted(counts), nanoseconds, processes);
+            yield return Cpu(threads, AsDoneBy(role, counts), nanoseconds, processes);
         if (IsOverloaded)
             yield break;
         // When a process compiles what depends on how busy the machine is, so this says little about the other costs.
@@ -130,11 +131,29 @@ internal sealed record PairedRun(ReferenceRun Live, CountedRun Counted)
         yield return ($"other {role.Key} threads", others, all - loops - writers);
     }
 
-    /// <summary>Overloaded, the two runs commit different amounts, so the counts are scaled to the live one. Otherwise costs that are too
-    /// high would lower the counts, and so rise further.</summary>
+    /// <summary>Like <see cref="AsCommitted"/>, but with the totals that the live nodes of a role have reported. A simulation counts a job
+    /// when it enters a queue, which under overload can be seconds away from the commit of its transactions.</summary>
+    private CostCounts AsDoneBy(IGrouping<NodeRole, NodeId> role, CostCounts counts)
+    {
+        double applied = Applied(role);
+        if (!IsOverloaded || applied == 0)
+            return AsCommitted(counts);
+        // Every node applies every transaction, but only one business node checks it.
+        double checks = role.Key == NodeRole.Business ? applied / role.Count() : applied;
+        CostCounts all = Counted.InWindow(role);
+        return AsCommitted(counts).Changed((cost, count) =>
+            cost == CostKey.ApplyPerTransaction ? ShareOf(cost) * applied
+            : cost == CostKey.VerifySignature ? ShareOf(cost) * checks
+            : count);
+
+        double ShareOf(CostKey cost) => counts[cost] / Math.Max(1, all[cost]);
+    }
+
+    /// <summary>The two runs commit different amounts if one is overloaded or works off a backlog, so the counts are scaled to the live
+    /// one. Otherwise costs that are too high would lower the counts, and so rise further.</summary>
     private CostCounts AsCommitted(CostCounts counts)
     {
-        double ratio = IsOverloaded ? Pace : 1;
+        double ratio = Live.CommittedTps > ScaledTpsMin ? Pace : 1;
         return counts.Changed((cost, count) => OfTheLoad.Contains(cost) ? count : count * ratio);
     }
 
