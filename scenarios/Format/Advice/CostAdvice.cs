@@ -1,6 +1,5 @@
 using Aurigraph.Experiment;
 using Aurigraph.Scenarios.Building;
-using Aurigraph.Scenarios.Costs;
 using Aurigraph.Scenarios.Keys;
 using Aurigraph.Scenarios.Shapes;
 using Aurigraph.Units;
@@ -11,8 +10,6 @@ namespace Aurigraph.Scenarios.Advice;
 internal static class CostAdvice
 {
     private static readonly string Remedy = $"Measure the machine again with `{ProgramName.Text} calibrate`.";
-
-    private static readonly Lazy<CostTableContent> Reference = new(() => CostTableFile.Reference);
 
     /// <summary>Adds these warnings.</summary>
     public static void Give(ExperimentDefinition experiment, KeyValues root, WarningList warnings)
@@ -26,17 +23,13 @@ internal static class CostAdvice
             + $"memory. {(experiment.Costs.Node.IsStated ? "They come from its base, which is another machine" : "Without them, "
             + "finality and CPU time are far too low")}. {Remedy}");
         string? version = experiment.Costs.Release;
-        warnings.When(version is not null && version != ProgramRelease.Version && !IsShipped(experiment.Costs), "costs.other-release",
+        warnings.When(version is not null && version != ProgramRelease.Version, "costs.other-release",
             $"The cost table {name} was measured with the node of release {version}, and this is {ProgramRelease.Version}. {Remedy}");
         Clients(experiment, table, warnings);
         warnings.When(!experiment.Costs.Node.IsStated && (experiment.StartsCold || experiment.Workload.ClientHost is not null),
             "costs.without-node", $"`runtime.start` and `workload.client.host` have no effect with the cost table {name}. "
             + (isOurs ? Remedy : $"Remove them, or fit the table again with `{ProgramName.Text} calibrate --prometheus`."));
     }
-
-    /// <summary>Whether a table is the reference table, or is based on it. Users cannot measure its machine, so the remedy does not
-    /// apply. Capacity reports name its release.</summary>
-    private static bool IsShipped(CostTable costs) => (costs.Date, costs.Release) == (Reference.Value.Date, Reference.Value.Version);
 
     /// <summary>A short calibration writes the costs that it did not measure with their source in the reference table.</summary>
     private static bool IsBorrowed(object? cost) => cost is IStated { Source: { } source }
