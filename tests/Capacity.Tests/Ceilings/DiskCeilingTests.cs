@@ -13,6 +13,9 @@ public sealed class DiskCeilingTests
 {
     private const string SlowSyncs = "costs.diskSyncLatency=2ms";
 
+    /// <summary>Keeps the threads of the nodes from being the next limit.</summary>
+    private const string FastCores = "machine.coreSpeed=4";
+
     [Theory]
     [InlineData("20K/s")]
     [InlineData("1M/s")]
@@ -29,7 +32,7 @@ public sealed class DiskCeilingTests
     public void A_disk_without_validators_does_not_limit_commits()
     {
         ExperimentDefinition experiment = Given.Catalog("option-b", "deployment.containers[0].storage.cache=1GB",
-            "deployment.containers[0].memory=2GB");
+            "deployment.containers[0].memory=2GB", FastCores);
         Ceiling ofFollowers = Given.Ceiling(experiment, Resources.StreamDisk);
         Assert.False(ofFollowers.BoundsCommits);
         Assert.True(CeilingLadder.Lowest(experiment)!.Tps > 2 * ofFollowers.Tps);

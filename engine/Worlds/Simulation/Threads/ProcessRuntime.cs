@@ -19,6 +19,10 @@ internal sealed class ProcessRuntime : IKernelEvent
     /// after 1,000 batches, and each takes about ten messages.</summary>
     private const double CompileMessages = 10_000;
 
+    /// <summary>One real pause collects at most the largest young generation, 64 MiB. A larger burst takes several pauses, between which
+    /// the process sends its heartbeats.</summary>
+    private const double CollectionsPerPauseMax = 8;
+
     private const double WarmUpSeconds = 5;
     private const long Tick = 0;
     private const long JobDone = 1;
@@ -163,7 +167,7 @@ internal sealed class ProcessRuntime : IKernelEvent
         }
         if (_allocated < NodeCosts.CollectionBytes || _cores.IsPaused(payer.Index))
             return;
-        double collections = Math.Floor(_allocated / NodeCosts.CollectionBytes);
+        double collections = Math.Min(CollectionsPerPauseMax, Math.Floor(_allocated / NodeCosts.CollectionBytes));
         _allocated -= collections * NodeCosts.CollectionBytes;
         Duration cost = WorkMeter.Time(payer.Meter.Cost(NodeCost.Collection, collections, isOnLoop: true));
         if (cost == Duration.Zero)
