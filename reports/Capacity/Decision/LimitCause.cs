@@ -31,7 +31,8 @@ internal static class LimitCause
         if (first.Resource is Resources.DiskBandwidth or Resources.StreamDisk)
             return $"{named} {DiskCause.Of(scenario.Experiment, first.Where)}".TrimEnd();
         return scenario.Gains is [var most, ..] && most.Gain > 0
-            ? $"{named} With {NumberFormat.Percent(most.Factor - 1)} more of that, throughput rises by {NumberFormat.Percent(most.Gain)}."
+            ? $"{named} If that limit is raised by {NumberFormat.Percent(most.Factor - 1)}, " +
+                $"throughput rises by {NumberFormat.Percent(most.Gain)}."
             : named;
     }
 

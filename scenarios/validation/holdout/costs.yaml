@@ -1,5 +1,3 @@
-# CPU time of each operation on one core of this machine, and speed of its disk. Written by `aurigraph-sim calibrate`.
-# Costs whose source begins with `reference` were not measured here. They come from the reference table.
 name: costs
 date: "2026-12-31"
 machine: "2 cores, Intel(R) Xeon(R) Processor @ 2.00GHz, Debian GNU/Linux 12 (bookworm), .NET 10.0.12"

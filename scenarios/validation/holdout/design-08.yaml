@@ -7,18 +7,17 @@ drain: 3s
 deployment:
   hosts: [ { id: here, cores: 2, memory: 25273MB } ]
   containers:
-    - { role: validator, count: 4, nodes: 1, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
+    - { role: validator, count: 1, nodes: 3, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
     - { role: business, count: 1, nodes: 1, cores: 0.7, memory: 1GB, host: here, cpuLimit: quota }
-    - { role: slim, count: 1, nodes: 3, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
 network: { nic: 25Gbps, default: { latency: 10us }, local: { latency: 10us, bandwidth: 25Gbps } }
-consensus: { electionTimeout: 2s, heartbeat: 200ms, dissemination: parallel }
+consensus: { electionTimeout: 2s, heartbeat: 200ms, dissemination: leader }
 batching: { maxDelay: 8ms }
-storage: { state: disk, cache: 8MB, writeBuffer: 8MB }
-crypto: { scheme: none }
+storage: { state: disk, cache: 32MB, writeBuffer: 8MB }
+crypto: { scheme: ed25519 }
 costs: costs.yaml
 runtime: { start: cold }
 workload:
   client: { host: here, protocol: http }
-  transactionSize: 1500B
+  transactionSize: 250B
   accounts: { count: 300000 }
-  stages: [ { rate: 520/s, for: rest } ]
+  stages: [ { rate: 29/s, for: rest } ]

@@ -1,7 +1,7 @@
 schema: aurigraph.sim/1
 name: design-14
 seed: 14
-warmup: 18s
+warmup: 14s
 duration: 18s
 drain: 3s
 deployment:
@@ -12,13 +12,13 @@ deployment:
     - { role: slim, count: 1, nodes: 1, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
 network: { nic: 25Gbps, default: { latency: 10us }, local: { latency: 10us, bandwidth: 25Gbps } }
 consensus: { electionTimeout: 2s, heartbeat: 100ms, dissemination: leader }
-batching: { maxDelay: 7ms }
-storage: { state: memory, cache: 8MB, writeBuffer: 16MB, checkpointInterval: 4s, nonces: ordered }
+batching: { maxDelay: 16ms }
+storage: { state: memory, cache: 32MB, writeBuffer: 16MB, checkpointInterval: 4s, nonces: ordered }
 crypto: { scheme: none }
 costs: costs.yaml
 runtime: { start: cold }
 workload:
-  client: { host: here, protocol: grpc }
-  transactionSize: 250B
+  client: { host: here, protocol: driver }
+  transactionSize: 128B
   accounts: { count: 1000000 }
-  stages: [ { rate: 7970/s, for: rest } ]
+  stages: [ { rate: 334385/s, for: rest } ]

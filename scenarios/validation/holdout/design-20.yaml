@@ -1,23 +1,23 @@
 schema: aurigraph.sim/1
 name: design-20
 seed: 20
-warmup: 14s
+warmup: 18s
 duration: 18s
 drain: 3s
 deployment:
   hosts: [ { id: here, cores: 2, memory: 25273MB } ]
   containers:
-    - { role: validator, count: 4, nodes: 1, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
-    - { role: business, count: 1, nodes: 1, cores: 0.7, memory: 1GB, host: here, cpuLimit: quota }
+    - { role: validator, count: 3, nodes: 1, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
+    - { role: business, count: 1, nodes: 1, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
 network: { nic: 25Gbps, default: { latency: 10us }, local: { latency: 10us, bandwidth: 25Gbps } }
 consensus: { electionTimeout: 2s, heartbeat: 100ms, dissemination: leader }
-batching: { maxDelay: 7ms }
-storage: { state: disk, cache: 8MB, writeBuffer: 8MB }
+batching: { maxDelay: 9ms }
+storage: { state: memory, cache: 32MB, writeBuffer: 64MB }
 crypto: { scheme: ed25519 }
 costs: costs.yaml
 runtime: { start: cold }
 workload:
-  client: { host: here, protocol: grpc-batch }
+  client: { host: here, protocol: http }
   transactionSize: 250B
   accounts: { count: 100000 }
-  stages: [ { rate: 3654/s, for: rest } ]
+  stages: [ { rate: 5678/s, for: rest } ]

@@ -1,24 +1,23 @@
 schema: aurigraph.sim/1
 name: design-24
 seed: 24
-warmup: 18s
+warmup: 14s
 duration: 18s
 drain: 3s
 deployment:
   hosts: [ { id: here, cores: 2, memory: 25273MB } ]
   containers:
-    - { role: validator, count: 3, nodes: 1, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
-    - { role: business, count: 1, nodes: 2, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
-    - { role: slim, count: 1, nodes: 1, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
+    - { role: validator, count: 5, nodes: 1, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
+    - { role: business, count: 1, nodes: 1, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
 network: { nic: 25Gbps, default: { latency: 10us }, local: { latency: 10us, bandwidth: 25Gbps } }
 consensus: { electionTimeout: 2s, heartbeat: 50ms, dissemination: leader }
-batching: { maxDelay: 44ms }
-storage: { state: memory, cache: 32MB, writeBuffer: 16MB }
-crypto: { scheme: ed25519 }
+batching: { maxDelay: 28ms }
+storage: { state: memory, cache: 8MB, writeBuffer: 8MB, checkpointInterval: 4s, nonces: ordered }
+crypto: { scheme: none }
 costs: costs.yaml
 runtime: { start: cold }
 workload:
-  client: { host: here, protocol: grpc }
-  transactionSize: 128B
-  accounts: { count: 300000 }
-  stages: [ { rate: 4238/s, for: rest } ]
+  client: { host: here, protocol: grpc-batch }
+  transactionSize: 250B
+  accounts: { count: 1000000 }
+  stages: [ { rate: 161952/s, for: rest } ]

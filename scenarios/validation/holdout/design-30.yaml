@@ -1,7 +1,7 @@
 schema: aurigraph.sim/1
 name: design-30
 seed: 30
-warmup: 14s
+warmup: 18s
 duration: 18s
 drain: 3s
 deployment:
@@ -11,14 +11,14 @@ deployment:
     - { role: business, count: 1, nodes: 1, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
     - { role: slim, count: 1, nodes: 3, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
 network: { nic: 25Gbps, default: { latency: 10us }, local: { latency: 10us, bandwidth: 25Gbps } }
-consensus: { electionTimeout: 2s, heartbeat: 200ms, dissemination: parallel }
-batching: { maxDelay: 11ms }
-storage: { state: memory, cache: 8MB, writeBuffer: 8MB, checkpointInterval: 4s, nonces: ordered }
-crypto: { scheme: none }
+consensus: { electionTimeout: 2s, heartbeat: 200ms, dissemination: leader }
+batching: { maxDelay: 17ms }
+storage: { state: memory, cache: 8MB, writeBuffer: 16MB, checkpointInterval: 4s, nonces: ordered }
+crypto: { scheme: ed25519 }
 costs: costs.yaml
 runtime: { start: cold }
 workload:
-  client: { host: here, protocol: driver }
-  transactionSize: 250B
-  accounts: { count: 1000000 }
-  stages: [ { rate: 438360/s, for: rest } ]
+  client: { host: here, protocol: grpc }
+  transactionSize: 128B
+  accounts: { count: 2000000 }
+  stages: [ { rate: 4579/s, for: rest } ]

@@ -83,7 +83,7 @@ storage:
 crypto:
   scheme: { value: ed25519, among: [ed25519, ml-dsa-65, ml-dsa-87], source: "guess: the white paper has Dilithium at level 5, a running system reported level 3, the code checks nothing" }
   verify: { value: ingress, among: [ingress, every-validator], source: "guess: the source does not say whether validators check again" }
-costs: ../holdout/costs.yaml
+costs: costs.yaml
 machine:
   coreSpeed: 1
   cryptoSpeed: 1

@@ -42,7 +42,7 @@ internal sealed class ReferenceRunner : IDisposable
     /// <summary>The networks whose best run was still disturbed.</summary>
     public IReadOnlyList<string> Disturbed => _disturbed;
 
-    /// <summary>The speed of the machine before each run. Only after <see cref="Run(IReadOnlyList{ReferenceNetwork}, TimeSpan)"/>.</summary>
+    /// <summary>The speed of the machine before each run. Only after the networks have run.</summary>
     public SpeedDrift Drift => new(_checkTimes);
 
     /// <summary>Throws if the reference networks do not fit.</summary>
