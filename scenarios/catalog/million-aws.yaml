@@ -9,41 +9,41 @@ deployment:
   name: option-b
   process: container
   containers:
-    - { role: validator, host: machine-1, cores: 4, memory: 3072MB, storage: { writeBuffers: 1 } }
-    - { role: validator, host: machine-2, cores: 4, memory: 3072MB, storage: { writeBuffers: 1 } }
-    - { role: validator, host: machine-3, cores: 4, memory: 3072MB, storage: { writeBuffers: 1 } }
-    - { role: validator, host: machine-4, cores: 4, memory: 3072MB, storage: { writeBuffers: 1 } }
-    - { role: validator, host: machine-5, cores: 4, memory: 3072MB, storage: { writeBuffers: 1 } }
-    - { role: business, host: machine-1, cores: 44, memory: 11968MB, storage: { writeBuffers: 1 } }
-    - { role: business, host: machine-2, cores: 44, memory: 11968MB, storage: { writeBuffers: 1 } }
-    - { role: business, host: machine-3, cores: 44, memory: 11968MB, storage: { writeBuffers: 1 } }
-    - { role: business, host: machine-4, cores: 44, memory: 11968MB, storage: { writeBuffers: 1 } }
-    - { role: business, host: machine-5, cores: 44, memory: 11968MB, storage: { writeBuffers: 1 } }
-    - { role: slim, host: machine-6, cores: 16, memory: 2048MB, storage: { writeBuffer: 32MB, writeBuffers: 1 } }
-    - { role: slim, host: machine-7, cores: 16, memory: 2048MB, storage: { writeBuffer: 32MB, writeBuffers: 1 } }
+    - { role: validator, host: machine-1, cores: 3, memory: 3072MB, storage: { writeBuffers: 1 } }
+    - { role: validator, host: machine-2, cores: 3, memory: 3072MB, storage: { writeBuffers: 1 } }
+    - { role: validator, host: machine-3, cores: 3, memory: 3072MB, storage: { writeBuffers: 1 } }
+    - { role: validator, host: machine-4, cores: 3, memory: 3072MB, storage: { writeBuffers: 1 } }
+    - { role: validator, host: machine-5, cores: 3, memory: 3072MB, storage: { writeBuffers: 1 } }
+    - { role: business, host: machine-1, cores: 45, memory: 11968MB, storage: { writeBuffers: 1 } }
+    - { role: business, host: machine-2, cores: 45, memory: 11968MB, storage: { writeBuffers: 1 } }
+    - { role: business, host: machine-3, cores: 45, memory: 11968MB, storage: { writeBuffers: 1 } }
+    - { role: business, host: machine-4, cores: 45, memory: 11968MB, storage: { writeBuffers: 1 } }
+    - { role: business, host: machine-5, cores: 45, memory: 11968MB, storage: { writeBuffers: 1 } }
+    - { role: slim, host: machine-6, cores: 8, memory: 2048MB, storage: { writeBuffer: 32MB, writeBuffers: 1 } }
+    - { role: slim, host: machine-7, cores: 8, memory: 2048MB, storage: { writeBuffer: 32MB, writeBuffers: 1 } }
   hosts:
     - { id: machine-1, machine: c7a.12xlarge, dataPath: "/mnt/data", cores: 48, memory: 87617MB, nic: 18.75Gbps,
-        disk: { size: 62278MB, bandwidth: 1.434GB/s, syncLatency: { value: 2ms, range: [1.2ms, 4ms], source: the list }, readIops: 5.5K/s,
+        disk: { size: 62278MB, bandwidth: 1.195GB/s, syncLatency: { value: 2ms, range: [1.2ms, 4ms], source: the list }, readIops: 4.6K/s,
         readLatency: { value: 1.05ms, range: [800us, 1.8ms], source: the list }, queueDepth: 32 } }
     - { id: machine-2, machine: c7a.12xlarge, dataPath: "/mnt/data", cores: 48, memory: 87617MB, nic: 18.75Gbps,
-        disk: { size: 62278MB, bandwidth: 1.434GB/s, syncLatency: { value: 2ms, range: [1.2ms, 4ms], source: the list }, readIops: 5.5K/s,
+        disk: { size: 62278MB, bandwidth: 1.195GB/s, syncLatency: { value: 2ms, range: [1.2ms, 4ms], source: the list }, readIops: 4.6K/s,
         readLatency: { value: 1.05ms, range: [800us, 1.8ms], source: the list }, queueDepth: 32 } }
     - { id: machine-3, machine: c7a.12xlarge, dataPath: "/mnt/data", cores: 48, memory: 87617MB, nic: 18.75Gbps,
-        disk: { size: 62278MB, bandwidth: 1.434GB/s, syncLatency: { value: 2ms, range: [1.2ms, 4ms], source: the list }, readIops: 5.5K/s,
+        disk: { size: 62278MB, bandwidth: 1.195GB/s, syncLatency: { value: 2ms, range: [1.2ms, 4ms], source: the list }, readIops: 4.6K/s,
         readLatency: { value: 1.05ms, range: [800us, 1.8ms], source: the list }, queueDepth: 32 } }
     - { id: machine-4, machine: c7a.12xlarge, dataPath: "/mnt/data", cores: 48, memory: 87617MB, nic: 18.75Gbps,
-        disk: { size: 62278MB, bandwidth: 1.434GB/s, syncLatency: { value: 2ms, range: [1.2ms, 4ms], source: the list }, readIops: 5.5K/s,
+        disk: { size: 62278MB, bandwidth: 1.195GB/s, syncLatency: { value: 2ms, range: [1.2ms, 4ms], source: the list }, readIops: 4.6K/s,
         readLatency: { value: 1.05ms, range: [800us, 1.8ms], source: the list }, queueDepth: 32 } }
     - { id: machine-5, machine: c7a.12xlarge, dataPath: "/mnt/data", cores: 48, memory: 87617MB, nic: 18.75Gbps,
-        disk: { size: 62278MB, bandwidth: 1.434GB/s, syncLatency: { value: 2ms, range: [1.2ms, 4ms], source: the list }, readIops: 5.5K/s,
+        disk: { size: 62278MB, bandwidth: 1.195GB/s, syncLatency: { value: 2ms, range: [1.2ms, 4ms], source: the list }, readIops: 4.6K/s,
         readLatency: { value: 1.05ms, range: [800us, 1.8ms], source: the list }, queueDepth: 32 } }
-    - { id: machine-6, machine: c6in.4xlarge, dataPath: "/mnt/data", cores: 16, smtYield: { value: 0.6, range: [0.55, 0.7], source: guess },
-        memory: 29205MB, nic: 25Gbps,
-        disk: { size: 33915210MB, bandwidth: 996MB/s, syncLatency: { value: 2ms, range: [1.2ms, 4ms], source: the list }, readIops: 3.8K/s,
+    - { id: machine-6, machine: c6in.2xlarge, dataPath: "/mnt/data", cores: 8, smtYield: { value: 0.6, range: [0.55, 0.7], source: guess },
+        memory: 14602MB, nic: 12.5Gbps,
+        disk: { size: 33915210MB, bandwidth: 781MB/s, syncLatency: { value: 2ms, range: [1.2ms, 4ms], source: the list }, readIops: 3K/s,
         readLatency: { value: 1.05ms, range: [800us, 1.8ms], source: the list }, queueDepth: 32 } }
-    - { id: machine-7, machine: c6in.4xlarge, dataPath: "/mnt/data", cores: 16, smtYield: { value: 0.6, range: [0.55, 0.7], source: guess },
-        memory: 29205MB, nic: 25Gbps,
-        disk: { size: 33915210MB, bandwidth: 996MB/s, syncLatency: { value: 2ms, range: [1.2ms, 4ms], source: the list }, readIops: 3.8K/s,
+    - { id: machine-7, machine: c6in.2xlarge, dataPath: "/mnt/data", cores: 8, smtYield: { value: 0.6, range: [0.55, 0.7], source: guess },
+        memory: 14602MB, nic: 12.5Gbps,
+        disk: { size: 33915210MB, bandwidth: 781MB/s, syncLatency: { value: 2ms, range: [1.2ms, 4ms], source: the list }, readIops: 3K/s,
         readLatency: { value: 1.05ms, range: [800us, 1.8ms], source: the list }, queueDepth: 32 } }
     - { id: gateway-1, machine: c6in.2xlarge, cores: 8, smtYield: { value: 0.6, range: [0.55, 0.7], source: guess }, memory: 14602MB,
         nic: 12.5Gbps,
@@ -54,11 +54,11 @@ deployment:
         disk: { size: 10738MB, bandwidth: 131MB/s, syncLatency: { value: 2ms, range: [1.2ms, 4ms], source: the list }, readIops: 3K/s,
         readLatency: { value: 1.05ms, range: [800us, 1.8ms], source: the list }, queueDepth: 32 } }
   infrastructure:
-    - { name: haproxy, host: gateway-1, cores: 3, memory: 512MB }
+    - { name: haproxy, host: gateway-1, cores: 2, memory: 512MB }
     - { name: prometheus, host: gateway-1, cores: 0.4, memory: 1GB }
     - { name: grafana, host: gateway-1, cores: 0.1, memory: 512MB }
-    - { name: haproxy, host: gateway-2, cores: 3, memory: 512MB }
-network: { base: lan-10g, default: { bandwidth: 5Gbps }, window: 160MB }
+    - { name: haproxy, host: gateway-2, cores: 2, memory: 512MB }
+network: { base: lan-10g, default: { bandwidth: 5Gbps }, window: 140MB }
 consensus:
   quorum: majority
   electionTimeout: 120ms
@@ -82,4 +82,4 @@ thresholds:
   - lost == 0
   - committedTps >= 989612
   - finality.p95 < 200ms
-mempool: { maxBytes: 53MB }
+mempool: { maxBytes: 45MB }
