@@ -19,13 +19,14 @@ public delegate IReadOnlyList<string> ElectionOptionsReader(IReadOnlyList<string
 /// <param name="display">Shows how to replay a simulation that failed; null for nowhere.</param>
 public sealed class PredictionPlan(ElectionOptionsReader elections, IProgressDisplay? display)
 {
+    private readonly List<Caveats> _caveats = [];
     private readonly List<ScenarioError> _errors = [];
 
     /// <summary>The errors in scenarios and overrides so far.</summary>
     public IReadOnlyList<ScenarioError> Errors => _errors;
 
     /// <summary>The caveats of the scenarios so far.</summary>
-    public Caveats Caveats { get; private set; } = Caveats.None;
+    public Caveats Caveats => Caveats.Joined(_caveats);
 
     /// <summary>Returns the rows with their predictions. Rows with errors are left out.</summary>
     /// <param name="tables">The tables of measurements.</param>
@@ -54,7 +55,7 @@ public sealed class PredictionPlan(ElectionOptionsReader elections, IProgressDis
         ScenarioReading reading = ScenarioReader.Read(file, row.Measurement.Set);
         if (reading.IsValid)
         {
-            Caveats = Caveats.Joined([Caveats, Caveats.Of(reading.Experiment)]);
+            _caveats.Add(Caveats.Of(reading.Experiment));
             return new ScenarioPrediction(new LoadedScenario(file, row.Measurement.Set, reading.Experiment, reading), display);
         }
         foreach (ScenarioError error in reading.Errors)
