@@ -1,6 +1,6 @@
 # A projection: nobody has run this design at full speed. It has no margin, and no room for its archives; million-aws has both.
-# It holds only for the workload below, which Option B's source leaves open. Followers send the committed stream on one thread each, and
-# after a loss one follower could not send it to all five nodes. So there are four validators.
+# It holds only for the workload below, which Option B's source leaves open. Followers send the committed stream on one thread each. There
+# are four validators, so that even after a loss no follower has to send it to all five nodes.
 schema: aurigraph.sim/1
 name: million
 description: A projected design for 1.0M transactions a second, 9 nodes, that survives the loss of any one container

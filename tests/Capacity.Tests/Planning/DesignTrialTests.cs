@@ -18,7 +18,8 @@ public sealed class DesignTrialTests
     [Trait("Category", "slow")]
     public async Task After_a_loss_the_other_validators_share_its_subscribers_as_calculated()
     {
-        ExperimentDefinition design = Design();
+        // A result names only its busiest resource, so sending must cost more than applying.
+        ExperimentDefinition design = Design("costs.messagePerByte=0.5ns", "costs.applyPerTransaction=200ns");
 
         DesignTrial trial = await DesignTrial.RunAsync(new SimulatedRunner(), design, Target(200_000), Surviving);
 
