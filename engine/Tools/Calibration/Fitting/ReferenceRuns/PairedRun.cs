@@ -76,7 +76,7 @@ internal sealed record PairedRun(ReferenceRun Live, CountedRun Counted)
         }
     }
 
-    /// <summary>The work of the live run over that of the simulation. Overloaded nodes commit in bursts of seconds, so what the
+    /// <summary>The live work divided by the simulated work. Overloaded nodes commit in bursts that last seconds, so what the
     /// validators have applied is the steadier measure. Other nodes may lag in one run and keep up in the other.</summary>
     private double Pace
     {
