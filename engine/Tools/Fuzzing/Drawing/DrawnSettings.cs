@@ -53,7 +53,7 @@ internal sealed class DrawnSettings(Swarm swarm, Outline outline)
         }
         swarm.Always("simulation.detail", "full");
         if (outline.HasCutsWhileWriting)
-            swarm.Always("simulation.segmentSize", "2KB", "4KB");
+            swarm.Always("simulation.segmentSize", SegmentThatFillsIn(100), SegmentThatFillsIn(200));
         else
             swarm.Always("simulation.segmentSize", "1KB", "2KB", "8KB", "8KB", "30KB", "200KB");
         swarm.Always("simulation.irregular", 0, 0.1, 0.3, 0.6);
@@ -64,6 +64,15 @@ internal sealed class DrawnSettings(Swarm swarm, Outline outline)
         // A crash can meet a start only if that takes time.
         if (outline.HasDiskFaults && swarm.Chance("slow start", 0.5))
             swarm.Always("runtime.startup", "3ms", "10ms");
+    }
+
+    /// <summary>The size of a segment that the load fills in about so many milliseconds. With a smaller one, each checkpoint would free
+    /// several segments. With a larger one, few crashes would meet the start of a segment.</summary>
+    private string SegmentThatFillsIn(int milliseconds)
+    {
+        const int RecordBytesBesideTransaction = 200;
+        long bytesPerSecond = (long)outline.Rate * (outline.TransactionBytes + RecordBytesBesideTransaction);
+        return $"{Math.Max(1_000, bytesPerSecond * milliseconds / 1_000)}B";
     }
 
     private void Links()

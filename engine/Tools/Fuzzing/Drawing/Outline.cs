@@ -56,6 +56,9 @@ internal sealed class Outline
             (TimeoutMs, LoadMs) = (swarm.Pick("timeout", 50, 120, 120, 300), swarm.Pick("load", 1_600, 2_000, 3_000));
             TransactionBytes = swarm.Pick("transaction", 32, 64, 250, 250, 2_000);
             Rate = HasEarlyLoss ? swarm.Pick("rate", 100, 200) : swarm.Pick("rate", 10, 20, 20, 50, 50, 100, RateMax);
+            // Few cuts meet the start of a segment, so it takes many cuts, each with writes to interrupt.
+            if (HasCutsWhileWriting)
+                (LoadMs, Rate) = (5_000, Math.Clamp(Rate, 50, 100));
         }
     }
 
@@ -76,8 +79,8 @@ internal sealed class Outline
     /// and <c>ordered</c> nonces.</summary>
     public string State { get; }
 
-    /// <summary>Whether validators often lose power while they write. They then compact their logs segment by segment, so that a new
-    /// segment reuses the file that was given up last.</summary>
+    /// <summary>Whether validators often lose power while they write. They then compact their logs often, so that a new segment
+    /// reuses a file that was only just given up.</summary>
     public bool HasCutsWhileWriting { get; }
 
     /// <summary>Whether its nodes start with an older protocol version.</summary>

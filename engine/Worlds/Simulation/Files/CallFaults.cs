@@ -13,6 +13,8 @@ internal sealed class CallFaults(MemoryDisk disk, SeededGenerator draws)
 
     private const double KillChanceOnRarePath = 0.25;
 
+    private const double KillChanceWithUnorderedNames = 0.6;
+
     /// <summary>A plain commit has two calls, and a start some dozens. With 0, the kill waits for a rare path.</summary>
     private static readonly double[] KillChances = [0.5, 0.3, 0.1, 0.04, 0, 0, 0];
 
@@ -81,6 +83,17 @@ internal sealed class CallFaults(MemoryDisk disk, SeededGenerator draws)
         }
         if (_isKilled)
             throw new ProcessStoppedException();
+    }
+
+    /// <summary>Comes before the sync of a folder. A power cut may keep any subset of its pending changes, so a kill tests the most when
+    /// several are pending.</summary>
+    /// <param name="pendingChanges">How many changes of names are not yet durable.</param>
+    /// <exception cref="ProcessStoppedException">The process is killed here, or was before.</exception>
+    public void BeforeSyncOfNames(int pendingChanges)
+    {
+        if (_isInterrupting && pendingChanges > 1 && draws.NextDouble() < KillChanceWithUnorderedNames)
+            _isKilled = true;
+        BeforeChange();
     }
 
     /// <summary>Draws whether a request fails.</summary>

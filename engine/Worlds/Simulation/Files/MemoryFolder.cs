@@ -13,6 +13,9 @@ internal sealed class MemoryFolder
     /// <summary>Each <see cref="MemoryFile"/> and <see cref="MemoryFolder"/> by its name, sorted.</summary>
     public IReadOnlyDictionary<string, object> Entries => _entries;
 
+    /// <summary>How many changes of names a power cut could undo.</summary>
+    public int PendingChanges => _pending.Count;
+
     /// <summary>Adds a file or folder.</summary>
     public void Add(string name, object item) => Change(item, null, name);
 

@@ -91,7 +91,7 @@ internal sealed class ProcessFiles(MemoryDisk disk, CallFaults faults, TimeProvi
     /// <inheritdoc/>
     public void SyncFolder(string path)
     {
-        BeforeSyncOfNames();
+        BeforeSyncOfNames(path);
         FolderAt(path).Sync();
     }
 
@@ -99,7 +99,7 @@ internal sealed class ProcessFiles(MemoryDisk disk, CallFaults faults, TimeProvi
     /// <remarks>Each folder may be a file system of its own, so only what is in it is synced.</remarks>
     public bool TrySyncAll(string folder)
     {
-        BeforeSyncOfNames();
+        BeforeSyncOfNames(folder);
         FolderAt(folder).SyncAll();
         return true;
     }
@@ -118,9 +118,9 @@ internal sealed class ProcessFiles(MemoryDisk disk, CallFaults faults, TimeProvi
         throw new IOException("No space left on device", NoSpace);
     }
 
-    private void BeforeSyncOfNames()
+    private void BeforeSyncOfNames(string folder)
     {
-        faults.BeforeChange();
+        faults.BeforeSyncOfNames(FolderAt(folder).PendingChanges);
         if (faults.Fails(DiskRequests.Syncs))
             throw DiskFailure();
     }

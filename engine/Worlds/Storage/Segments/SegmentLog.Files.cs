@@ -8,7 +8,9 @@ internal sealed partial class SegmentLog
 {
     private const string SpareExtension = ".spare";
 
-    private readonly Queue<StorePath> _spares = new();
+    // Any order is correct. The newest spare is the hardest case for recovery, because its removal may not be durable yet. Taking it first
+    // makes that case a common one, which tests then meet.
+    private readonly Stack<StorePath> _spares = new();
 
     // Whether a segment was removed since the folder was last synced.
     private bool _hasUnsyncedRemoval;
@@ -86,7 +88,7 @@ internal sealed partial class SegmentLog
         {
             if (long.TryParse(Path.GetFileNameWithoutExtension(path.Name), CultureInfo.InvariantCulture, out long number)
                 && number < lastNumber)
-                _spares.Enqueue(path);
+                _spares.Push(path);
             else
                 path.Delete();
         }
@@ -151,7 +153,7 @@ internal sealed partial class SegmentLog
     {
         StorePath path = Segment.PathOf(_folder, number);
         // An operator may have deleted a spare to free space.
-        if (capacity == _settings.SegmentBytes && _spares.TryDequeue(out StorePath spare) && spare.IsFile)
+        if (capacity == _settings.SegmentBytes && _spares.TryPop(out StorePath spare) && spare.IsFile)
         {
             spare.RenameTo(path);
             _folder.Machine.Reached(RarePaths.SegmentReused);
@@ -207,6 +209,6 @@ internal sealed partial class SegmentLog
         }
         StorePath spare = _folder.Child(Path.ChangeExtension(path.Name, SpareExtension));
         path.RenameTo(spare);
-        _spares.Enqueue(spare);
+        _spares.Push(spare);
     }
 }
