@@ -58,8 +58,11 @@ internal static class CapacityPage
             Small(MemoryUse.Of(view) with { Finding = "Memory" }, "memory-use", () => MemoryUse.Draw(view)))
         { Css = "three" };
         yield return DecisionTables.Overview(view);
-        if (screen.Hardware.Length > 0)
-            yield return Answer("For the planned load:", screen.Hardware) with { Link = ("See the plan.", OtherHardware.PageName) };
+        if (view.Study.Search is not null)
+        {
+            string hardware = screen.Hardware.Length > 0 ? screen.Hardware : "The study also looked for a design on other machines.";
+            yield return Answer("For the planned load:", hardware) with { Link = ("See the plan.", OtherHardware.PageName) };
+        }
         yield return Answer("How sure is this?", screen.Caveat);
     }
 

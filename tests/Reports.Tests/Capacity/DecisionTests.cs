@@ -36,6 +36,12 @@ public sealed class DecisionTests
         Assert.Empty(FirstScreen.Of(View(study)).Hardware);
     }
 
+    [Theory]
+    [InlineData(350_000)]
+    [InlineData(1_100_000)]
+    public void The_report_links_the_plan_whether_or_not_settings_are_enough(double tps) => Assert.Contains(
+        "(plan.html)", MarkdownWriter.Text(CapacityReport.Of(SampleDecisions.Tuned(Searched, tps))), StringComparison.Ordinal);
+
     [Fact]
     public void The_first_line_says_if_the_load_is_sustained_as_written()
     {
