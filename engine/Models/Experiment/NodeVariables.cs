@@ -4,10 +4,12 @@ namespace Aurigraph.Experiment;
 /// and the C library read them before any code runs, so they are environment variables. Numbers for .NET are hexadecimal.</summary>
 public static class NodeVariables
 {
+    /// <summary>The largest young generation of any process, in bytes.</summary>
+    public const long YoungBytesMax = 64 << 20;
+
     private const string YoungName = "DOTNET_GCgen0size";
     private const string YoungLimitName = "DOTNET_GCGen0MaxBudget";
     private const long YoungBytesPerCore = 4 << 20;
-    private const long YoungBytesMax = 64 << 20;
     private const int YoungGenerationsPerLimit = 128;
     private const int GrownGenerationsPerLimit = 16;
 

@@ -19,9 +19,9 @@ internal sealed class ProcessRuntime : IKernelEvent
     /// after 1,000 batches, and each takes about ten messages.</summary>
     private const double CompileMessages = 10_000;
 
-    /// <summary>One real pause collects at most the largest young generation, 64 MiB. A larger burst takes several pauses, between which
+    /// <summary>One real pause collects at most the largest young generation. A larger burst takes several pauses, between which
     /// the process sends its heartbeats.</summary>
-    private const double CollectionsPerPauseMax = 8;
+    private const double CollectionsPerPauseMax = (double)NodeVariables.YoungBytesMax / NodeCosts.CollectionBytes;
 
     private const double WarmUpSeconds = 5;
     private const long Tick = 0;
