@@ -67,8 +67,8 @@ internal sealed class PublicEndpoint(
         {
             cancellation.ThrowIfCancellationRequested();
             throw new ConnectionException(RefusalKind.Silence,
-                $"{node} at {UriOf(http.Port)} takes no transactions over {experiment.Workload.Protocol.Name()} ({CauseOf(failure)}); "
-                + "start it with this scenario, or correct its address", failure);
+                $"{node} at {UriOf(http.Port)} takes no transactions over {experiment.Workload.Protocol.Name()} ({CauseOf(failure)})",
+                failure);
         }
     }
 
