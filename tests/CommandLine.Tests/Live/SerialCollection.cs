@@ -1,6 +1,6 @@
 namespace Aurigraph.CommandLine.Tests.Live;
 
-/// <summary>Tests that measure the memory of this process; no other test runs in it at the same time.</summary>
+/// <summary>Tests that depend on the memory or the timing of this process; no other test runs in it at the same time.</summary>
 [CollectionDefinition(Name, DisableParallelization = true)]
 public sealed class SerialCollection
 {

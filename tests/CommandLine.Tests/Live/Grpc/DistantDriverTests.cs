@@ -8,8 +8,10 @@ using Aurigraph.Scenarios;
 
 namespace Aurigraph.CommandLine.Tests.Live.Grpc;
 
+/// <summary>These tests run alone. This process carries the packets, so the garbage collections of other tests would lengthen the round
+/// trip.</summary>
 [Trait("Category", "live")]
-[Collection(LiveCollection.Name)]
+[Collection(SerialCollection.Name)]
 public sealed class DistantDriverTests
 {
     /// <summary>In a round trip of 200 ms, one stream carries 16 of these transactions, which is a quarter of the rate. The 1,600 that are
