@@ -15,6 +15,7 @@ namespace Aurigraph.CommandLine.Tests.Releases;
 
 /// <summary>Nodes continue on the data folders of earlier releases.</summary>
 [Trait("Category", "live")]
+[Trait("Suite", "promises")]
 [Collection(LiveCollection.Name)]
 public sealed class KeptFoldersTests
 {
@@ -26,6 +27,9 @@ public sealed class KeptFoldersTests
     private const string Fourth = "83907880/cluster";
     private const string FourthWhole = "83907880/whole";
     private const string FourthUpgraded = "83907880/upgraded";
+    private const string Fifth = "7cd25d2c/cluster";
+    private const string FifthWhole = "7cd25d2c/whole";
+    private const string FifthUpgraded = "7cd25d2c/upgraded";
 
     private static readonly NodeId Lagging = NodeId.Validator(3);
     private static readonly NodeId Origin = NodeId.Business(1);
@@ -42,6 +46,9 @@ public sealed class KeptFoldersTests
     [InlineData(Fourth)]
     [InlineData(FourthWhole)]
     [InlineData(FourthUpgraded)]
+    [InlineData(Fifth)]
+    [InlineData(FifthWhole)]
+    [InlineData(FifthUpgraded)]
     public async Task Log_and_archive_hold_every_transfer_and_some_come_after_the_checkpoint(string name)
     {
         var kept = KeptCluster.Read(name);
@@ -65,6 +72,9 @@ public sealed class KeptFoldersTests
     [InlineData(Fourth, false)]
     [InlineData(FourthWhole, false)]
     [InlineData(FourthUpgraded, false)]
+    [InlineData(Fifth, false)]
+    [InlineData(FifthWhole, false)]
+    [InlineData(FifthUpgraded, false)]
     public async Task All_nodes_reach_the_hashes_that_the_release_reported_and_go_on_alike(string name, bool executesAgain)
     {
         var kept = KeptCluster.Read(name);

@@ -16,6 +16,9 @@ public sealed class KeptVerdictTests
     [InlineData("83907880/cluster")]
     [InlineData("83907880/whole")]
     [InlineData("83907880/upgraded")]
+    [InlineData("7cd25d2c/cluster")]
+    [InlineData("7cd25d2c/whole")]
+    [InlineData("7cd25d2c/upgraded")]
     public async Task The_folders_of_a_release_are_intact_until_the_archive_is_lost(string name)
     {
         await using RunningNodes nodes = KeptCluster.Unpack(name);
