@@ -52,16 +52,15 @@ public sealed class AccountValues
         return _values.AsSpan(0, _count);
     }
 
-    /// <summary>Executes the open transaction, and returns whether its changes count. Running out of memory or failing to load code
-    /// would not happen on all nodes alike, so it stops the node instead of failing the transaction.</summary>
+    /// <summary>Executes the open transaction, and returns whether its changes count. Only <see cref="MachineFailures"/> are thrown
+    /// on, to stop the node.</summary>
     internal bool Run(IApplication application, scoped in Transaction transaction)
     {
         try
         {
             return application.Execute(transaction, this) && Failure is null;
         }
-        catch (Exception thrown)
-            when (thrown is not (OutOfMemoryException or IOException or TypeLoadException or TypeInitializationException))
+        catch (Exception thrown) when (!MachineFailures.Include(thrown))
         {
             Failure ??= thrown;
             return false;
