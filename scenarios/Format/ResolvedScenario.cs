@@ -62,6 +62,8 @@ internal sealed record ResolvedScenario(KeyValues Root, ExperimentDefinition Ful
         if (context.Errors.Count > 0 || deployment is null)
             return null;
         ExperimentDefinition experiment = ApplicationBuilder.AddTo(ExperimentBuilder.Build(root, deployment, thresholds), root, context);
+        if (context.Errors.Count == 0)
+            ExecutionChecks.Run(root, experiment.Application, context);
         ApplicationChecks.Limits(root, experiment, context);
         MixChecks.Run(root, experiment, context);
         DetailChecks.Run(root, experiment, context);

@@ -9,15 +9,19 @@ public interface IApplication
     /// <summary>The name by which a scenario selects it: lower-case letters, digits and hyphens.</summary>
     string Name { get; }
 
-    /// <summary>At least 1. Raise it whenever <see cref="Execute"/> can give another result: nodes refuse peers and data folders of
-    /// another version.</summary>
+    /// <summary>At least 1. Raise it whenever <see cref="Execute"/> can give another result: nodes refuse peers of another
+    /// version. To move a ledger to the new version, keep the old code as <see cref="Previous"/>.</summary>
     int Version { get; }
+
+    /// <summary>The application as it was before this version, with the same name and a lower version; null if there is none. It
+    /// executes the log entries that the scenario's <c>execution.earlierVersions</c> assigns to it.</summary>
+    IApplication? Previous => null;
 
     /// <summary>The names of its kinds of transactions in results and thresholds; 1 to 32 names.</summary>
     IReadOnlyList<string> Kinds { get; }
 
-    /// <summary>Whether the values of all accounts always add up to their initial total. Nodes then check that at each
-    /// checkpoint.</summary>
+    /// <summary>Whether the values of all accounts always add up to their initial total. A transaction that would change the total is
+    /// then invalid, and nodes check the total at each checkpoint.</summary>
     bool KeepsTotal => false;
 
     /// <summary>Makes the next transaction of the load: chooses its kind, names its accounts, and adds its data.</summary>

@@ -1,4 +1,5 @@
 using Aurigraph.Applications;
+using Aurigraph.Applications.Schedules;
 using Aurigraph.Consensus;
 using Aurigraph.Experiment.Faults;
 using Aurigraph.NetworkModels;
@@ -83,6 +84,9 @@ public sealed record ExperimentDefinition
 
     /// <summary>The user's own application; null for the built-in one. With one, the workload has a mix with the same kinds.</summary>
     public IApplication? Application { get; init; }
+
+    /// <summary>The earlier versions and the skipped calls of the <see cref="Application"/>; empty without one.</summary>
+    public ExecutionSchedule Schedule { get; init; } = ExecutionSchedule.Empty;
 
     /// <summary>The mean size of a transaction with its signature, in bytes.</summary>
     public long TransactionBytes => (Workload.MeanSize + Crypto.SignatureSize).Bytes;

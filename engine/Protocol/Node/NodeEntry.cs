@@ -26,7 +26,8 @@ public sealed class NodeEntry
         _link = link;
         _self = settings.Self;
         Peers = ports.Peers is { } peers ? new PeerProtocols(settings, ports, peers, link) : null;
-        NodePorts own = Peers is null ? ports : ports with { Probe = Peers, Witness = Peers.History ?? ports.Witness };
+        NodePorts own = Peers is null ? ports
+            : ports with { Probe = Peers, Witness = Peers.History ?? ports.Witness, Calls = Peers.Calls };
         _probe = own.Probe;
         Props = Actors.Of(() => new NodeActor(settings, own, link, Peers));
     }

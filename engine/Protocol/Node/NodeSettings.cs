@@ -1,5 +1,6 @@
 using Aurigraph.Applications;
 using Aurigraph.Applications.Mixes;
+using Aurigraph.Applications.Schedules;
 using Aurigraph.Consensus.Streaming;
 using Aurigraph.Node.Ledger;
 using Aurigraph.Node.Membership;
@@ -70,6 +71,9 @@ public sealed record NodeSettings
 
     /// <summary>The user's own application, which must be the same on all nodes; null for the built-in one.</summary>
     public IApplication? Application { get; init; }
+
+    /// <summary>The earlier versions and the skipped calls of the <see cref="Application"/>; empty without one.</summary>
+    public ExecutionSchedule Schedule { get; init; } = ExecutionSchedule.Empty;
 
     /// <summary>The kinds of transactions that the scenario expects; null for plain transfers only. No result depends on it.</summary>
     public TransactionMix? Mix { get; init; }

@@ -1,5 +1,7 @@
+using Aurigraph.Applications.Schedules;
 using Aurigraph.Node.Agreement;
 using Aurigraph.Node.Archives;
+using Aurigraph.Node.Calls;
 using Aurigraph.Node.Events;
 using Aurigraph.Node.Ledger;
 using Aurigraph.Node.Membership;
@@ -28,7 +30,8 @@ public sealed class PeerProtocols : INetworkReceiver, INodeProbe
         if (peers.Folder is { } folder)
         {
             LogIndex committed = ports.Log.Recover().State?.ProtocolState?.Commit ?? LogIndex.Zero;
-            _actors = History = new HistoryGuard(settings, folder, recovered.Applied, committed, link, peers.Log);
+            _actors = History =
+                new HistoryGuard(settings, folder, recovered.Applied, committed, link, peers.Log, ports.Clock) { Voters = Voters };
             Agreement = new NetworkAgreement(settings, ports, peers, folder, link, History);
         }
         if (peers.Archive is { } archive)
@@ -37,7 +40,12 @@ public sealed class PeerProtocols : INetworkReceiver, INodeProbe
             _filling = new GapFilling(settings, archive, lanes, ports.Clock, peers.Log);
             _supply = new ArchiveSupply(settings, archive, lanes, ports.Clock, peers.Log);
         }
-        Readiness = new ReadinessWatch(settings, ports, peers.Lanes, Position, History, Voters);
+        if (settings.Application is { } own)
+        {
+            var application = new ScheduledApplication(own, settings.Schedule);
+            Calls = new CallWatch(application, settings.ApplyParallelism, settings.Slowdown, peers.Log, peers.CallMarks);
+        }
+        Readiness = new ReadinessWatch(settings, ports, peers.Lanes, Position, History, Voters) { Calls = Calls };
     }
 
     /// <summary>Knows where the node stands in consensus and in the log.</summary>
@@ -52,11 +60,14 @@ public sealed class PeerProtocols : INetworkReceiver, INodeProbe
     /// <summary>Compares histories; null without a data folder.</summary>
     public HistoryGuard? History { get; }
 
+    /// <summary>Names a call that is stuck; null with the built-in application, whose calls have a bounded cost.</summary>
+    public CallWatch? Calls { get; }
+
     /// <summary>Agrees on protocol versions, and must be told of each lane; null without a data folder.</summary>
     public NetworkAgreement? Agreement { get; }
 
     /// <summary>The work that the world must run off the node's loop, once the network has started.</summary>
-    public IReadOnlyList<IChore> Chores => [.. new IChore?[] { Agreement, _filling, _supply }.OfType<IChore>()];
+    public IReadOnlyList<IChore> Chores => [.. new IChore?[] { Agreement, _filling, _supply, Calls }.OfType<IChore>()];
 
     /// <inheritdoc/>
     public bool WantsMessages => _probe.WantsMessages;

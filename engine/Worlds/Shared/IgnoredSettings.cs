@@ -40,6 +40,8 @@ public static class IgnoredSettings
 
     private static readonly Setting[] Simulated =
     [
+        new("execution", e => !e.Schedule.IsEmpty && e.Simulation.Detail != SimulationDetail.Full,
+            "without `simulation.detail: full`, every call has the cost of the program's own version"),
         new("live.certificates", e => e.Live.Certificates is not null, "encryption between nodes takes no CPU time"),
         new("live.coreShare", e => e.Live.CoreShare < 1, "containers have all their cores"),
         new("live.grpcPort", e => e.Live.Services.GrpcPort is not null && !e.Workload.Protocol.IsGrpc(),

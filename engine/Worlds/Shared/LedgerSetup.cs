@@ -1,3 +1,4 @@
+using Aurigraph.Applications.Schedules;
 using Aurigraph.Consensus;
 using Aurigraph.Experiment;
 using Aurigraph.Node;
@@ -20,7 +21,7 @@ public static class LedgerSetup
     public static AccountSettings AccountsOf(ExperimentDefinition experiment) => new(experiment.Workload.Accounts.Count, InitialBalance)
     {
         HasNonces = experiment.Storage.Nonces == NonceRule.Ordered,
-        KeepsTotal = experiment.Application?.KeepsTotal ?? true,
+        KeepsTotal = experiment.Application is not { } own || new ScheduledApplication(own, experiment.Schedule).KeepsTotal,
     };
 
     /// <summary>The name and the version of the user's own application; empty for the built-in one.</summary>
@@ -46,6 +47,7 @@ public static class LedgerSetup
         experiment.Consensus.Protocol)
     {
         Application = ApplicationOf(experiment),
+        Schedule = experiment.Schedule,
     };
 
     /// <summary>Returns the settings of a node with accounts, and with the incarnations of the newest ledger version.</summary>

@@ -69,6 +69,7 @@ public sealed class NodeSettingsBuilder
         ObserverWindow = _observerWindow,
         ApplyParallelism = _experiment.ApplyParallelism,
         Application = _experiment.Application,
+        Schedule = _experiment.Schedule,
         Mix = _experiment.Workload.Mix,
         Follow = container.Role == NodeRole.Slim ? container.Follow : StreamContent.Full,
         StateBuffer = ProcessBudget.StateBufferOf(_experiment, container),

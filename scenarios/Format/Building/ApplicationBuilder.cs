@@ -28,7 +28,10 @@ internal static class ApplicationBuilder
             return experiment;
         try
         {
-            return With(HostedApplication.Current!, experiment, root.Get(ScenarioKeys.Costs));
+            return With(HostedApplication.Current!, experiment, root.Get(ScenarioKeys.Costs)) with
+            {
+                Schedule = ExecutionKeys.Schedule(root.GetOr(ScenarioKeys.Execution, null)),
+            };
         }
         catch (FaultyApplicationException problem)
         {

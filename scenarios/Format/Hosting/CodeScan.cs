@@ -26,7 +26,9 @@ internal sealed class CodeScan
     /// <summary>Up to ten uses in a class that implements <see cref="IApplication"/>, the certain ones first.</summary>
     public static IReadOnlyList<UnrepeatableUse> Of(Type application)
     {
-        MethodInfo[] entries = [.. application.GetInterfaceMap(typeof(IApplication)).TargetMethods.Where(IsOfUser)];
+        // Previous only constructs another version, which is scanned by itself.
+        MethodInfo[] entries = [.. application.GetInterfaceMap(typeof(IApplication)).TargetMethods
+            .Where(method => IsOfUser(method) && method.ReturnType != typeof(IApplication))];
         var scan = new CodeScan(entries);
         scan._own.Add(application.Assembly);
         foreach (MethodInfo entry in entries)

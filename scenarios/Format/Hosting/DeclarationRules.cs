@@ -20,6 +20,10 @@ internal static class DeclarationRules
             yield return $"{type}.Name is `{Payments.OwnName}`, which is the built-in application; choose another name";
         if (application.Version < 1)
             yield return $"{type}.Version is {application.Version}; use 1 or more";
+        if (application is { Version: > 1, Previous: { } previous }
+            && (previous.Name != application.Name || previous.Version >= application.Version))
+            yield return $"{type}.Previous is version {previous.Version} of `{previous.Name}`; return an application with the name "
+                + $"`{application.Name}` and a version below {application.Version}, or null";
         IReadOnlyList<string> kinds = application.Kinds ?? [];
         if (kinds.Count is 0 or > TransactionMix.KindsMax)
             yield return $"{type}.Kinds has {kinds.Count} names; list 1 to {TransactionMix.KindsMax} kinds of transactions";

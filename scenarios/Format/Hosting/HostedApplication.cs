@@ -2,6 +2,7 @@ using System.Collections.Concurrent;
 using System.Runtime.CompilerServices;
 using Aurigraph.Applications;
 using Aurigraph.Applications.Mixes;
+using Aurigraph.Applications.Schedules;
 using Aurigraph.Experiment;
 
 namespace Aurigraph.Scenarios.Hosting;
@@ -17,7 +18,7 @@ public sealed class HostedApplication
     private readonly Lazy<IReadOnlyList<UnrepeatableUse>> _uses;
     private readonly ConcurrentDictionary<(Accounts Accounts, string Times), TransactionMix> _mixes = new();
 
-    private HostedApplication(IApplication code) => (Code, _uses) = (code, new(() => CodeScan.Of(code.GetType())));
+    private HostedApplication(IApplication code) => (Code, _uses) = (code, new(() => UsesIn(code)));
 
     /// <summary>The application of a user's program, which sets it once, before any command runs; otherwise null.</summary>
     public static HostedApplication? OfProgram { get; set; }
@@ -30,7 +31,10 @@ public sealed class HostedApplication
 
     /// <summary>Why it cannot be run, each with a remedy and without a final full stop; usually empty.</summary>
     public IReadOnlyList<string> Problems =>
-        [.. DeclarationRules.BrokenBy(Code), .. _uses.Value.Where(use => use.IsCertain).Select(use => use.Text)];
+        [
+            .. ScheduledApplication.VersionsOf(Code).SelectMany(DeclarationRules.BrokenBy).Distinct(),
+            .. _uses.Value.Where(use => use.IsCertain).Select(use => use.Text),
+        ];
 
     /// <summary>Sentences on code that may give different results on different nodes; usually empty.</summary>
     public IReadOnlyList<string> Doubts => [.. _uses.Value.Where(use => !use.IsCertain).Select(use => $"{use.Text}.")];
@@ -62,4 +66,7 @@ public sealed class HostedApplication
         return _mixes.GetOrAdd((accounts, string.Join(' ', cpuNs)),
             static (key, of) => SampledMix.Of(of.Code, key.Accounts, of.cpuNs), (Code, cpuNs));
     }
+
+    private static UnrepeatableUse[] UsesIn(IApplication code) =>
+        [.. ScheduledApplication.VersionsOf(code).Select(version => version.GetType()).Distinct().SelectMany(CodeScan.Of).Distinct()];
 }

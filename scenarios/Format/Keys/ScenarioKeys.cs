@@ -56,6 +56,9 @@ internal static class ScenarioKeys
     public static readonly Key<string> Application = new("application", TextShape.Name,
         "Transaction logic that the nodes run: the built-in `payments`, or the application of your own program.")
         { DefaultNote = "`payments`" };
+    public static readonly Key<KeyValues> Execution = new("execution", ExecutionKeys.Group,
+        "With your own application: which log entries belong to its earlier versions, and which calls are skipped.")
+        { DefaultNote = "the program's version executes every call" };
 
     public static readonly Key<KeyValues> Workload = new("workload", WorkloadKeys.Group, "Load that clients offer.") { IsRequired = true };
     public static readonly Key<IReadOnlyList<ListItem<KeyValues>>> Faults = new("faults",
@@ -84,6 +87,6 @@ internal static class ScenarioKeys
         "Settings of live runs: addresses, certificates and share of the cores.") { DefaultNote = "a cluster on this machine" };
 
     public static readonly GroupShape Root = new("a scenario", Schema, Name, Description, Seed, Warmup, Duration, Drain, Deployment,
-        Network, Consensus, Batching, Observers, Mempool, Node, Runtime, Storage, Crypto, Costs, Machine, Application, Workload, Faults,
-        Chaos, Thresholds, Safety, Simulation, Live, Capsule);
+        Network, Consensus, Batching, Observers, Mempool, Node, Runtime, Storage, Crypto, Costs, Machine, Application, Execution, Workload,
+        Faults, Chaos, Thresholds, Safety, Simulation, Live, Capsule);
 }

@@ -64,6 +64,10 @@ internal static class Quantities
     /// <summary>A whole number without a suffix.</summary>
     public static QuantityShape<int> Integer { get; } = new QuantityShape<int>(Unit.Integer, d => (int)d, v => v).AtMost(2_000_000_000);
 
+    /// <summary>The index of a log entry.</summary>
+    public static QuantityShape<long> LogIndex { get; } =
+        new QuantityShape<long>(Unit.Integer, d => (long)d, v => v).Between(1, 1_000_000_000_000_000);
+
     /// <summary>A number of up to 1 million.</summary>
     public static QuantityShape<double> Number { get; } = new QuantityShape<double>(Unit.Number, Unit.Nearest, Unit.Exact).AtMost(1e6);
 

@@ -40,6 +40,23 @@ public sealed class SmallBankTests : IDisposable
     public async Task Fuzzing_a_file_executes_the_application() => Assert.Contains(
         "amalgamate", (await RunAsync(new LosingBank(), "fuzz bank.yaml --seeds 1..1")).Exits(4).Output, StringComparison.Ordinal);
 
+    [Fact]
+    public async Task An_upgrade_and_skipped_calls_survive_fuzzing()
+    {
+        await File.AppendAllTextAsync(_folder["bank.yaml"], """
+            execution:
+              earlierVersions: [ { version: 1, lastEntry: 20 } ]
+              skippedCalls: [ { entry: 10, position: 0 }, { entry: 25, position: 1 } ]
+            """);
+
+        (await RunAsync(new FrozenBank { Version = 2, Previous = new SmallBank() }, "fuzz bank.yaml --seeds 1..2")).Exits(0);
+        (await RunAsync(new FrozenBank { Version = 2, Previous = new LosingBank() }, "fuzz bank.yaml --seeds 1..1")).Exits(4);
+    }
+
+    [Fact]
+    public async Task A_wrong_promise_to_keep_the_total_is_found() => Assert.Contains("although KeepsTotal is true",
+        (await RunAsync(new ChangedBank { KeepsTotal = true }, "fuzz --seeds 1..1")).Exits(4).Output, StringComparison.Ordinal);
+
     [Theory]
     [InlineData("fuzz --seeds 1..1")]
     [InlineData("run bank.yaml")]
@@ -97,6 +114,10 @@ public sealed class SmallBankTests : IDisposable
 
         public int Version { get; init; } = 1;
 
+        public IApplication? Previous { get; init; }
+
+        public bool KeepsTotal { get; init; }
+
         public IReadOnlyList<string> Kinds => _bank.Kinds;
 
         public void Generate(TransactionDraft draft) => _bank.Generate(draft);
@@ -116,6 +137,11 @@ public sealed class SmallBankTests : IDisposable
                 values[transaction.Writes[2]] = 0;
             return base.Execute(transaction, values);
         }
+    }
+
+    private sealed class FrozenBank : ChangedBank
+    {
+        public override bool Execute(Transaction transaction, AccountValues values) => false;
     }
 
     private sealed class ClosingBank : ChangedBank

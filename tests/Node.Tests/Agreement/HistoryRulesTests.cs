@@ -119,6 +119,40 @@ public sealed class HistoryRulesTests
         Assert.Equal(Hearing.Drop, upgraded.Hears(V2));
     }
 
+    [Theory]
+    [InlineData(11)]
+    [InlineData(377)]
+    [InlineData(1_000)]
+    public void A_node_with_other_results_finds_the_first_entry_that_differs(int entry)
+    {
+        Member[] validators = [new(V1, 10), new(V2, 10)];
+        Member business = new(Business, 10) { MiscalculatesAt = entry };
+        Array.ForEach(validators, validator => Meet(business, validator));
+        foreach (Member member in validators.Append(business))
+            member.Apply(1_000);
+
+        for (int round = 0; round < 6; round++)
+            Array.ForEach(validators, validator => Meet(business, validator));
+
+        Assert.EndsWith($"validator-1 since entry {entry}", business.Rules.Divergence!.Finding, StringComparison.Ordinal);
+        Assert.False(business.Rules.IsComparing);
+        Assert.All(validators, validator => Assert.Null(validator.Rules.Apart));
+    }
+
+    [Fact]
+    public void A_validator_with_other_results_than_most_voters_is_foreign_although_another_one_shares_them()
+    {
+        Member[] all = [.. Enumerable.Range(1, 5).Select(n => new Member(NodeId.Validator(n), 10) { MiscalculatesAt = n < 3 ? 11 : 99 })];
+        Array.ForEach(all, member => member.Apply(20));
+        all[0].Rules.Voters = [.. all.Select(member => member.Id)];
+
+        Array.ForEach(all[1..4], other => Meet(all[0], other));
+        Assert.Null(all[0].Rules.Foreign);
+
+        Meet(all[0], all[4]);
+        Assert.NotNull(all[0].Rules.Foreign);
+    }
+
     private static void Greet(Member one, Member other)
     {
         one.Rules.Greeted(other.Id, other.Incarnation, compares: true);
@@ -146,12 +180,14 @@ public sealed class HistoryRulesTests
         {
             (Id, _forksAt) = (id, forksAt);
             Apply(head);
-            Rules = new HistoryRules(id, validators: 3, Trail, Trail.Head.Index, LogIndex.Zero);
+            Rules = new HistoryRules(id, validators: 3, Trail, Trail.Head.Index, LogIndex.Zero) { CoversContent = true };
         }
 
         public NodeId Id { get; }
 
         public long Incarnation { get; init; } = 1;
+
+        public int MiscalculatesAt { get; init; } = int.MaxValue;
 
         public LedgerTrail Trail { get; } = new();
 
@@ -162,7 +198,10 @@ public sealed class HistoryRulesTests
         public void Apply(int upTo)
         {
             for (long index = Trail.Head.Index.Value + 1; index <= upTo; index++)
-                Trail.Add(LedgerPoint.Of(new LogIndex(index), new Term(1), (ulong)(index < _forksAt ? index : -index), null));
+            {
+                ulong balances = index < MiscalculatesAt ? 2UL : 4UL;
+                Trail.Add(LedgerPoint.Of(new LogIndex(index), new Term(1), (ulong)(index < _forksAt ? index : -index), balances));
+            }
         }
     }
 }

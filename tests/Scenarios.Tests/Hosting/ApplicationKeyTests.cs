@@ -117,6 +117,32 @@ public sealed class ApplicationKeyTests
             name, Version = version, Kinds = kinds.Split(' ', StringSplitOptions.RemoveEmptyEntries) }), error);
 
     [Fact]
+    public void A_previous_version_must_be_lower_and_have_the_same_name()
+    {
+        Refuses(Read(new Counters { Version = 2, Previous = new Counters { Version = 2 } }), "a version below 2");
+        Refuses(Read(new Counters { Version = 2, Previous = new Counters { Name = "other" } }), "Previous is version 1 of `other`");
+    }
+
+    [Theory]
+    [InlineData("{ version: 4, lastEntry: 9 }", "[0].version", "is not an earlier one")]
+    [InlineData("{ version: 1, lastEntry: 9 }", "[0].version", "not the code of version 1")]
+    [InlineData("{ version: 3, lastEntry: 9 }, { version: 2, lastEntry: 10 }", "[1].version", "oldest first")]
+    [InlineData("{ version: 2, lastEntry: 9000000000 }, { version: 3, lastEntry: 9000000000 }", "[1].lastEntry", "name a later entry")]
+    public void Earlier_versions_must_ascend_and_be_in_the_program(string versions, string path, string message)
+    {
+        var fourth = new Counters { Version = 4, Previous = new Counters { Version = 3, Previous = new Counters { Version = 2 } } };
+
+        ScenarioError error = Assert.Single(Read(fourth, $"execution.earlierVersions=[{versions}]").Errors);
+
+        Assert.Equal($"execution.earlierVersions{path}", error.Path);
+        Assert.Contains(message, error.Message, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void The_built_in_application_skips_no_calls() => Assert.Equal("execution",
+        Assert.Single(Read(new Counters(), "application=payments", "execution.skippedCalls=[{ entry: 1, position: 0 }]").Errors).Path);
+
+    [Fact]
     public void A_bad_generator_is_refused()
     {
         long made = 0;

@@ -9,6 +9,8 @@ internal class Counters : IApplication
 
     public int Version { get; init; } = 1;
 
+    public IApplication? Previous { get; init; }
+
     public IReadOnlyList<string> Kinds { get; init; } = ["count"];
 
     public Action<TransactionDraft> Generator { get; init; } = draft => draft.Writes(draft.Signer);

@@ -1,5 +1,6 @@
 using Aurigraph.Node.Events;
 using Aurigraph.Node.Ledger;
+using Aurigraph.Node.Membership;
 using Aurigraph.Node.Ports;
 using Aurigraph.Node.Wire;
 using Aurigraph.Units;
@@ -26,7 +27,17 @@ public sealed class HistoryGuard : ILedgerWitness, INodeProbe, INetworkReceiver
     private readonly LedgerTrail _trail;
     private readonly HistoryRules _rules;
     private readonly IOperatorLog _log;
+    private readonly IClock _clock;
     private readonly INetworkReceiver _node;
+    private readonly DivergenceWords _words;
+
+    // How long a node that serves nothing may go on asking where its results began to differ. A search takes about ten round trips.
+    private readonly Duration _searchMax;
+    private VirtualTime? _searchEnd;
+    private bool _hasReportedForeign;
+
+    // The entry that gave other balances when the node executed it again; null if none has.
+    private LogIndex? _contradicted;
     private volatile string? _obstacle;
     private volatile bool _isApart;
     private string? _lastFailure;
@@ -34,7 +45,6 @@ public sealed class HistoryGuard : ILedgerWitness, INodeProbe, INetworkReceiver
 
     // Whether the trail has the point of the stored state. That takes until the balances are loaded.
     private bool _isOpen;
-    private bool _coversContent;
 
     // The term in which this node leads; null if it does not.
     private Term? _ledTerm;
@@ -46,11 +56,14 @@ public sealed class HistoryGuard : ILedgerWitness, INodeProbe, INetworkReceiver
     /// <param name="committed">The highest index that its log shows to be committed.</param>
     /// <param name="node">Gets the messages that may pass.</param>
     /// <param name="log">Receives log lines.</param>
+    /// <param name="clock">Limits the search for the first differing entry.</param>
     internal HistoryGuard(
-        NodeSettings settings, IAgreementStore folder, LogIndex stored, LogIndex committed, INetworkReceiver node, IOperatorLog log)
+        NodeSettings settings, IAgreementStore folder, LogIndex stored, LogIndex committed, INetworkReceiver node, IOperatorLog log,
+        IClock clock)
     {
-        (_self, _folder, _node, _log, _trail) = (settings.Self, folder, node, log, folder.Trail);
+        (_self, _folder, _node, _log, _clock, _trail) = (settings.Self, folder, node, log, clock, folder.Trail);
         _rules = new HistoryRules(_self, settings.Validators.Count, _trail, stored, committed);
+        (_words, _searchMax) = (new DivergenceWords(settings.Application), Duration.FromSeconds(3 * settings.Slowdown));
         bool hasLedger = settings.IsValidator || settings.Follow != StreamContent.None;
         _isOpen = stored == LogIndex.Zero || !hasLedger;
         if (!hasLedger)
@@ -70,6 +83,9 @@ public sealed class HistoryGuard : ILedgerWitness, INodeProbe, INetworkReceiver
     /// <summary>Whether the <see cref="Obstacle"/> is a sign of another history, and not just a comparison that is open.</summary>
     public bool IsApart => _isApart;
 
+    /// <summary>Knows the voters; null unless the node is a validator.</summary>
+    internal VoterWatch? Voters { get; init; }
+
     /// <inheritdoc cref="HistoryRules.IsComparing"/>
     internal bool IsComparing
     {
@@ -86,7 +102,7 @@ public sealed class HistoryGuard : ILedgerWitness, INodeProbe, INetworkReceiver
         get
         {
             lock (_gate)
-                return _isOpen && !_coversContent ? _ledTerm : null;
+                return _isOpen && !_rules.CoversContent ? _ledTerm : null;
         }
     }
 
@@ -165,13 +181,17 @@ public sealed class HistoryGuard : ILedgerWitness, INodeProbe, INetworkReceiver
     /// <inheritdoc/>
     public void OnReached(LedgerPoint point, bool coversContent)
     {
-        bool isFirst;
+        bool isFirst, contradicts;
         lock (_gate)
         {
             isFirst = !_isOpen || _trail.Head.Index == LogIndex.Zero;
-            _trail.Add(point);
-            (_isOpen, _coversContent) = (true, coversContent);
+            (_isOpen, _rules.CoversContent) = (true, coversContent);
+            contradicts = _rules.ContradictsTrail(point);
+            if (!contradicts)
+                _trail.Add(point);
         }
+        if (contradicts)
+            StopAt(point.Index);
         if (isFirst)
             Changed?.Invoke();
     }
@@ -224,6 +244,15 @@ public sealed class HistoryGuard : ILedgerWitness, INodeProbe, INetworkReceiver
     /// <inheritdoc/>
     public void Drained(NodeId peer, TrafficClass trafficClass) => _node.Drained(peer, trafficClass);
 
+    /// <summary>The exception stops the ledger before it can write a checkpoint, so the folder still works with the right
+    /// program.</summary>
+    private void StopAt(LogIndex entry)
+    {
+        string problem = _words.FromOwnTrail(entry).Problem;
+        Judge(() => (_contradicted, _rules.Foreign) = (entry, problem));
+        throw new InvariantException(_self, problem);
+    }
+
     private Hearing HearingOf(NodeId from, NetworkMessage message) => _rules.HearingOf(from, message is StreamBatch or SnapshotChunk);
 
     private void Hold(NodeId from, NetworkMessage message, TrafficClass trafficClass)
@@ -242,13 +271,14 @@ public sealed class HistoryGuard : ILedgerWitness, INodeProbe, INetworkReceiver
         bool isNews;
         lock (_gate)
         {
-            (bool wasForeign, string? wasApart, bool wasComparing) = (_rules.Foreign is not null, _rules.Apart, _rules.IsComparing);
+            (string? wasApart, bool wasComparing) = (_rules.Apart, _rules.IsComparing);
             change();
+            _rules.Voters = Voters?.Voters ?? [];
             _rules.Judge();
             ReleaseHeld();
             LogDifferences();
             (_obstacle, _isApart) = (ObstacleNow(), _rules.Apart is not null);
-            foreign = !wasForeign && _rules.Foreign is { } difference ? Refusal(difference) : null;
+            foreign = TakeRefusal();
             if (_rules.Foreign is null && _rules.Apart is not null && wasApart is null)
                 _log.Warn($"serves nothing: {_obstacle}");
             isNews = _rules.Apart != wasApart || _rules.IsComparing != wasComparing;
@@ -257,6 +287,19 @@ public sealed class HistoryGuard : ILedgerWitness, INodeProbe, INetworkReceiver
             Changed?.Invoke();
         if (foreign is not null)
             FoundForeign?.Invoke(foreign);
+    }
+
+    /// <summary>Returns the error of a foreign node once, as soon as it can name the entry or has given up on that.</summary>
+    private Exception? TakeRefusal()
+    {
+        if (_hasReportedForeign || _rules.Foreign is not { } difference)
+            return null;
+        _searchEnd ??= _clock.Now + _searchMax;
+        if (_rules.Divergence?.Question is not null && _clock.Now < _searchEnd)
+            return null;
+        _rules.Divergence?.GiveUp();
+        _hasReportedForeign = true;
+        return Refusal(difference);
     }
 
     /// <summary>Runs under the lock, so that no later message overtakes these.</summary>
@@ -282,6 +325,7 @@ public sealed class HistoryGuard : ILedgerWitness, INodeProbe, INetworkReceiver
                 _differing.Remove(node);
             else if (_differing.Add(node))
                 _log.Warn($"{difference}, so the two ignore each other. "
+                    + (_rules.HasOtherResults(node) ? $"Both have executed the same transactions. {_words.Cause}. " : "")
                     + "The one that differs from most validators needs another data folder");
         }
     }
@@ -295,6 +339,11 @@ public sealed class HistoryGuard : ILedgerWitness, INodeProbe, INetworkReceiver
         _ => null,
     };
 
-    private Exception Refusal(string difference) =>
-        _folder.OtherHistory($"this node has another history than its network: {difference}", Remedy);
+    private Exception Refusal(string difference)
+    {
+        (string problem, string remedy) = _contradicted is { } entry ? _words.FromOwnTrail(entry)
+            : _rules.Divergence is { } search ? _words.FromNetwork(search)
+            : ($"this node has another history than its network: {difference}", Remedy);
+        return _folder.OtherHistory(problem, remedy);
+    }
 }

@@ -30,6 +30,16 @@ internal sealed class HistoryRules(NodeId self, int validators, LedgerTrail trai
     /// <summary>How the node differs from a majority of the validators; null unless it does. This is final.</summary>
     public string? Foreign { get; set; }
 
+    /// <summary>Whether the state hash covers the content of batches. Only then does an equal hash show equal transactions.</summary>
+    public bool CoversContent { get; set; }
+
+    /// <summary>The voters, if the node is a validator that knows them; otherwise empty.</summary>
+    public IReadOnlyList<NodeId> Voters { get; set; } = [];
+
+    /// <summary>The search for the first differing entry, if the node is <see cref="Foreign"/> only by its results; otherwise
+    /// null.</summary>
+    public DivergenceSearch? Divergence { get; private set; }
+
     /// <summary>Why the node's history is surely or probably not that of the network; null if nothing says so. The node then listens to
     /// nobody.</summary>
     public string? Apart => Foreign ?? _beyondLeader;
@@ -101,8 +111,11 @@ internal sealed class HistoryRules(NodeId self, int validators, LedgerTrail trai
         _isConfirmed |= agreeing.Length > 0 || (LeaderCommit > LogIndex.Zero && LeaderCommit >= _start);
         string[] differences = [.. Validators.Select(p => DifferenceTo(p.Key)).OfType<string>()];
         // Validators that agree may be the only voters of a scenario that lists more.
-        if (differences.Length > validators / 2 && !(IsValidator && agreeing.Length > 0))
-            Foreign ??= string.Join("; ", differences);
+        bool differsFromMost = differences.Length > validators / 2 && !(IsValidator && agreeing.Length > 0);
+        if (Foreign is null && (differsFromMost || Voters.Count(HasOtherResults) > Voters.Count / 2))
+            (Foreign, Divergence) = (string.Join("; ", differences), BeginSearch());
+        if (Divergence is { } search && _peers[search.Peer].Notice is { } answer)
+            search.Take(answer.Echo);
         // A validator that another one confirms must not fall silent: the two may be needed to replace a deposed leader.
         _beyondLeader = IsValidator && IsConfirmed ? null : LeaderBehind();
         AdoptLedger();
@@ -115,6 +128,14 @@ internal sealed class HistoryRules(NodeId self, int validators, LedgerTrail trai
         { DiffersAt: { } index } => $"{node} has another ledger at entry {index}",
         _ => null,
     };
+
+    /// <summary>Whether a peer has executed the same transactions as this node, but has other balances.</summary>
+    public bool HasOtherResults(NodeId node) => CoversContent
+        && _peers.GetValueOrDefault(node) is { DiffersAt: not null, HasSameEntries: true } peer && !IsOfOtherNetwork(peer);
+
+    /// <summary>Whether the node executes an entry again, and gets other balances than its trail has from the first time.</summary>
+    public bool ContradictsTrail(LedgerPoint point) =>
+        CoversContent && trail.Find(point.Index) is { } first && first.Chain == point.Chain && first.Contradicts(point);
 
     /// <summary>Decides about a message of a peer.</summary>
     /// <param name="node">The sender.</param>
@@ -133,7 +154,8 @@ internal sealed class HistoryRules(NodeId self, int validators, LedgerTrail trai
     public HistoryNotice NoticeFor(NodeId node)
     {
         LogIndex asked = _peers.GetValueOrDefault(node)?.Notice?.Head.Index ?? LogIndex.Zero;
-        return new HistoryNotice(trail.Head, asked > trail.Head.Index ? default : trail.Find(asked) ?? new LedgerPoint(asked, 0, 0))
+        LedgerPoint echo = asked > trail.Head.Index ? default : trail.Find(asked) ?? new LedgerPoint(asked, 0, 0);
+        return new HistoryNotice(QuestionFor(node) ?? trail.Head, echo)
         {
             Ledger = trail.Ledger,
             LeaderCommit = LeaderCommit,
@@ -148,7 +170,16 @@ internal sealed class HistoryRules(NodeId self, int validators, LedgerTrail trai
     private static bool IsCompared(Peer peer) => !peer.Compares || peer.ComparedAt >= peer.Needed;
 
     private bool Asks(NodeId node) => node.Role == NodeRole.Validator && _peers.GetValueOrDefault(node) is { Compares: true } peer
-        && Foreign is null && !Differs(peer) && !(IsCompared(peer) && IsConfirmed);
+        && (Foreign is null ? !Differs(peer) && !(IsCompared(peer) && IsConfirmed) : QuestionFor(node) is not null);
+
+    private LedgerPoint? QuestionFor(NodeId node) => Divergence is { } search && search.Peer == node ? search.Question : null;
+
+    private DivergenceSearch? BeginSearch()
+    {
+        (NodeId node, Peer? peer) = Validators.Where(p => HasOtherResults(p.Key)).OrderBy(p => !p.Value.IsReachable).FirstOrDefault();
+        return peer?.DiffersAt is { } differing
+            ? new DivergenceSearch(node, trail, peer.SameAt < differing ? peer.SameAt : LogIndex.Zero, differing) : null;
+    }
 
     private bool Confirms(Peer peer) => !Differs(peer) && (!peer.Compares || (peer.SameAt > LogIndex.Zero && peer.SameAt >= _start));
 
@@ -176,7 +207,8 @@ internal sealed class HistoryRules(NodeId self, int validators, LedgerTrail trai
             return;
         if (mine.Contradicts(theirs))
         {
-            peer.DiffersAt ??= theirs.Index;
+            if (peer.DiffersAt is null)
+                (peer.DiffersAt, peer.HasSameEntries) = (theirs.Index, mine.Chain == theirs.Chain);
             return;
         }
         peer.SameAt = LogIndex.Max(peer.SameAt, theirs.Index);
@@ -220,5 +252,8 @@ internal sealed class HistoryRules(NodeId self, int validators, LedgerTrail trai
         public LogIndex SameAt { get; set; }
 
         public LogIndex? DiffersAt { get; set; }
+
+        /// <summary>Whether only the balances differ at <see cref="DiffersAt"/>.</summary>
+        public bool HasSameEntries { get; set; }
     }
 }

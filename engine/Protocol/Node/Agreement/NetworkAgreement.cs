@@ -43,7 +43,7 @@ public sealed class NetworkAgreement : IChore
         NodeSettings settings, NodePorts ports, PeerPorts peers, IAgreementStore folder, NodeLink node, HistoryGuard history)
     {
         (_settings, _ports, _peers, _folder, _node, _history) = (settings, ports, peers, folder, node, history);
-        _pace = new NoticePace(settings.Self, settings.Slowdown);
+        _pace = new NoticePace(settings.Self, settings.Slowdown, runsOwnApplication: settings.Application is not null);
         NodeId[] others = [.. settings.Peers.Nodes.Where(n => n != settings.Self)];
         _rules = new AgreementRules(others, Newest, settings.Validators.Count, settings.Peers.Admitting)
         {

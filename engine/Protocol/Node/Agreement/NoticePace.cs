@@ -6,13 +6,15 @@ namespace Aurigraph.Node.Agreement;
 /// reason. Pure.</summary>
 /// <param name="self">The sender.</param>
 /// <param name="slowdown">The factor of a scale model.</param>
-internal sealed class NoticePace(NodeId self, double slowdown)
+/// <param name="runsOwnApplication">Whether the node executes a user's code, which is far more likely to differ between nodes.</param>
+internal sealed class NoticePace(NodeId self, double slowdown, bool runsOwnApplication)
 {
     /// <summary>The time between notices while a comparison is open.</summary>
     public static readonly Duration Soon = Duration.FromMilliseconds(100);
 
-    /// <summary>Validators go on comparing: entries in their logs that were not committed when they met may differ, too.</summary>
-    private readonly Duration _routine = Duration.FromSeconds(5 * slowdown);
+    /// <summary>Nodes that execute go on comparing: any entry may give them different results, and entries of validators that were not
+    /// committed when they met may themselves differ.</summary>
+    private readonly Duration _routine = Duration.FromSeconds((runsOwnApplication ? 1 : 5) * slowdown);
     private readonly Dictionary<NodeId, (PeerNotice Notice, VirtualTime At)> _told = [];
 
     /// <summary>A peer may not have got the last notice.</summary>
@@ -27,8 +29,8 @@ internal sealed class NoticePace(NodeId self, double slowdown)
     {
         if (_told.TryGetValue(peer, out (PeerNotice Notice, VirtualTime At) last) && Gist(last.Notice) == Gist(notice))
         {
-            bool areValidators = self.Role == NodeRole.Validator && peer.Role == NodeRole.Validator;
-            bool isTime = isAwaited ? now - last.At >= Soon / 2 : areValidators && now - last.At >= _routine;
+            bool bothExecute = self.Role != NodeRole.Slim && peer.Role != NodeRole.Slim;
+            bool isTime = isAwaited ? now - last.At >= Soon / 2 : bothExecute && now - last.At >= _routine;
             if (notice == last.Notice || !isTime)
                 return false;
         }

@@ -9,7 +9,8 @@ namespace Aurigraph.Node.Calls;
 /// <summary>Executes batches through the application, on as many threads as their contracts are worth. One batch at a time.</summary>
 /// <param name="settings">The settings of a node with accounts.</param>
 /// <param name="compute">Has the threads.</param>
-internal sealed class CallExecutor(NodeSettings settings, IComputePort compute)
+/// <param name="watch">Learns which calls are running; null if nothing watches.</param>
+internal sealed class CallExecutor(NodeSettings settings, IComputePort compute, CallWatch? watch)
 {
     private readonly IApplication _application = settings.Application ?? new Payments(spend: compute.Spend);
     private readonly List<ExecutionLane> _lanes = [];
@@ -22,13 +23,14 @@ internal sealed class CallExecutor(NodeSettings settings, IComputePort compute)
         Range[] ranges = new TransactionRanges(content, execution.Size).ToArray();
         execution.Outcomes = new TransferOutcome[ranges.Length];
         execution.Effects = settings.Application is null ? [] : new ulong[ranges.Length];
-        int threads = settings.ApplyParallelism == 1 ? 1
+        // If the process ends in the same entry again, only one call can be the cause.
+        int threads = settings.ApplyParallelism == 1 || watch?.WasInterruptedIn(execution.Index) == true ? 1
             : ParallelWork.Threads(ContractsNs(content, ranges), ranges.Length, settings.ApplyParallelism);
         ExecutionLane[] lanes = [.. Enumerable.Range(0, threads).Select(LaneAt)];
         if (lanes is [var only])
         {
             for (int i = 0; i < ranges.Length; i++)
-                execution.Note(i, only.Run(execution.Content[ranges[i]], balances), only.Effect);
+                execution.Note(i, only.Run(execution.Content[ranges[i]], execution.PlaceOf(i), balances), only.Effect);
             return;
         }
         foreach (Range range in ranges)
@@ -39,7 +41,8 @@ internal sealed class CallExecutor(NodeSettings settings, IComputePort compute)
     private ExecutionLane LaneAt(int number)
     {
         if (number == _lanes.Count)
-            _lanes.Add(new ExecutionLane(_application, settings.Accounts!));
+            _lanes.Add(
+                new ExecutionLane(_application, settings.Accounts!) { Schedule = settings.Schedule, Watch = watch, Number = number });
         return _lanes[number];
     }
 
@@ -72,7 +75,7 @@ internal sealed class CallExecutor(NodeSettings settings, IComputePort compute)
         public void Begin(int lane)
         {
             _running[lane] = graph.Take();
-            lanes[lane].Begin(execution.Content[ranges[_running[lane]]], balances);
+            lanes[lane].Begin(execution.Content[ranges[_running[lane]]], execution.PlaceOf(_running[lane]), balances);
         }
 
         public void Execute(int lane) => lanes[lane].Execute();

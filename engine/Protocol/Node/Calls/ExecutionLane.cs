@@ -1,5 +1,6 @@
 using Aurigraph.Applications;
 using Aurigraph.Applications.Mixes;
+using Aurigraph.Applications.Schedules;
 using Aurigraph.Node.Ledger;
 using Aurigraph.Node.Transactions;
 using Aurigraph.Units;
@@ -17,7 +18,22 @@ public sealed class ExecutionLane(IApplication application, AccountSettings acco
     private readonly AccountValues _values = new();
     private readonly int[] _payerAndPayee = new int[2];
     private ReadOnlyMemory<byte> _bytes;
+    private CallPlace _place;
     private TransferOutcome _outcome;
+
+    // The version that ran last, with its number of kinds. An application may build the list of its kinds anew whenever it is asked.
+    private (IApplication? Code, int Kinds) _last;
+
+    /// <summary>The earlier versions and the skipped calls of the application.</summary>
+    public ExecutionSchedule Schedule { get; init; } = ExecutionSchedule.Empty;
+
+    /// <summary>Learns which call is running; null if nothing watches.</summary>
+    public CallWatch? Watch { get; init; }
+
+    /// <summary>Tells this lane from the others of its node, from 0.</summary>
+    internal int Number { get; init; }
+
+    private ScheduledApplication Versions => field ??= new ScheduledApplication(application, Schedule);
 
     /// <summary>A hash of the values that the last finished transaction wrote.</summary>
     public ulong Effect { get; private set; }
@@ -35,18 +51,21 @@ public sealed class ExecutionLane(IApplication application, AccountSettings acco
         return application is Payments && transfer.IsWithin(accounts);
     }
 
-    /// <summary>Executes one whole transaction in a single step.</summary>
-    public TransferOutcome Run(ReadOnlyMemory<byte> bytes, IBalanceAccess balances)
+    /// <summary>Executes one whole transaction in a single step, as if it came after all entries of the schedule.</summary>
+    public TransferOutcome Run(ReadOnlyMemory<byte> bytes, IBalanceAccess balances) => Run(bytes, new(long.MaxValue, 0), balances);
+
+    /// <summary>Executes one whole transaction in a single step, by the rules for its place in the log.</summary>
+    public TransferOutcome Run(ReadOnlyMemory<byte> bytes, CallPlace at, IBalanceAccess balances)
     {
-        Begin(bytes, balances);
+        Begin(bytes, at, balances);
         Execute();
         return Finish(balances);
     }
 
     /// <summary>Takes one whole transaction, and copies its accounts.</summary>
-    internal void Begin(ReadOnlyMemory<byte> bytes, IBalanceAccess balances)
+    internal void Begin(ReadOnlyMemory<byte> bytes, CallPlace at, IBalanceAccess balances)
     {
-        (_bytes, _outcome) = (bytes, TransferOutcome.Unknown);
+        (_bytes, _place, _outcome) = (bytes, at, TransferOutcome.Unknown);
         if (!TryRead(bytes.Span, out Transaction transaction))
         {
             bool deploys = Call.IsMarked(bytes.Span) ? ContractDeployment.IsMarked(bytes.Span) : Transfer.Read(bytes.Span).To < 0;
@@ -66,8 +85,7 @@ public sealed class ExecutionLane(IApplication application, AccountSettings acco
     {
         if (_outcome != TransferOutcome.Unknown || !TryRead(_bytes.Span, out Transaction transaction))
             return;
-        _outcome = _values.Run(application, transaction) ? TransferOutcome.Applied
-            : _values.Failure is null ? TransferOutcome.Uncovered : TransferOutcome.Invalid;
+        _outcome = application is Payments ? OutcomeOf(application, transaction) : ExecuteOwn(transaction);
     }
 
     /// <summary>Writes the accounts back if the transaction has succeeded.</summary>
@@ -82,4 +100,25 @@ public sealed class ExecutionLane(IApplication application, AccountSettings acco
         }
         return _outcome;
     }
+
+    /// <summary>Runs the user's code, from which the ledger must protect itself.</summary>
+    private TransferOutcome ExecuteOwn(in Transaction transaction)
+    {
+        IApplication code = Versions.At(_place.Entry);
+        if (_last.Code != code)
+            _last = (code, code.Kinds.Count);
+        // Nodes admit the kinds of the newest version, also into entries that an earlier version executes.
+        if (Versions.Skips(_place) || transaction.Kind >= _last.Kinds)
+            return TransferOutcome.Invalid;
+        Int128? total = code.KeepsTotal ? _values.Total : null;
+        Watch?.Begin(Number, new RunningCall(_place, transaction.Kind));
+        TransferOutcome outcome = OutcomeOf(code, transaction);
+        Watch?.End(Number); // Not after an exception: the watch then names the call that has stopped the node.
+        // A wrong total would stop every node at its next checkpoint.
+        return outcome == TransferOutcome.Applied && total is { } kept && kept != _values.Total ? TransferOutcome.Invalid : outcome;
+    }
+
+    private TransferOutcome OutcomeOf(IApplication code, in Transaction transaction) =>
+        _values.Run(code, transaction) ? TransferOutcome.Applied
+        : _values.Failure is null ? TransferOutcome.Uncovered : TransferOutcome.Invalid;
 }

@@ -1,8 +1,10 @@
 using System.Buffers;
 using System.Runtime.InteropServices;
+using Aurigraph.Applications.Schedules;
 using Aurigraph.Node.Calls;
 using Aurigraph.Node.Transactions;
 using Aurigraph.Ordering.Batches;
+using Aurigraph.Units;
 
 namespace Aurigraph.Node.Ledger;
 
@@ -12,6 +14,12 @@ namespace Aurigraph.Node.Ledger;
 /// <param name="heads">The heads of the batch, which must not change until the execution ends; null to read them here.</param>
 internal sealed class Execution(BatchBody body, int size, BatchHeads? heads = null)
 {
+    // For each transaction in Content, its position in Body. Null until it is needed.
+    private int[]? _positions;
+
+    /// <summary>The log entry of the batch.</summary>
+    public LogIndex Index { get; init; }
+
     /// <summary>The heads of all transactions in <see cref="Body"/>.</summary>
     public BatchHeads Heads { get; } = heads ?? new BatchHeads().Read(body.Payload.Content.Span, size);
 
@@ -54,6 +62,14 @@ internal sealed class Execution(BatchBody body, int size, BatchHeads? heads = nu
 
     /// <summary>The code of the deployments in <see cref="Content"/>, in order; empty before <see cref="FindDeployments"/>.</summary>
     public ReadOnlyMemory<byte>[] Deployed { get; private set; } = [];
+
+    /// <summary>The place in the log of the transaction at a position in <see cref="Content"/>.</summary>
+    public CallPlace PlaceOf(int position)
+    {
+        if (Skipped.Count > 0)
+            _positions ??= [.. Enumerable.Range(0, Heads.All.Length).Except(Skipped)];
+        return new CallPlace(Index.Value, _positions?[position] ?? position);
+    }
 
     /// <summary>Takes what the executor found for the transaction at a position in <see cref="Content"/>.</summary>
     public void Note(int position, TransferOutcome outcome, ulong effect)

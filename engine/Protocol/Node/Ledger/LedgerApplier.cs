@@ -275,7 +275,7 @@ internal sealed class LedgerApplier(NodeSettings settings, NodePorts ports, IAct
 
     private void ExecuteNow(LogIndex index, BatchBody body)
     {
-        if (Prepare(body) is not { } execution)
+        if (Prepare(index, body) is not { } execution)
             return;
         if (_balances is not null)
             ApplyTo(_balances, _outcomes, execution);
@@ -289,7 +289,7 @@ internal sealed class LedgerApplier(NodeSettings settings, NodePorts ports, IAct
         Execution? execution = null;
         if (entry.Payload is BatchPayload { Body: { } body })
         {
-            execution = Prepare(body);
+            execution = Prepare(entry.Index, body);
             job = job with { Batch = body, HasCalls = execution is null ? HasCalls(body) : execution.Executor is not null };
         }
         if (_balances is not null && execution is not null)
@@ -310,14 +310,15 @@ internal sealed class LedgerApplier(NodeSettings settings, NodePorts ports, IAct
         || (mayHaveMarks && Call.IsIn(body.Payload.Content.Span, (int)settings.Origin.TransactionBytes));
 
     /// <summary>Returns null if there are neither transactions with content nor balances.</summary>
-    private Execution? Prepare(BatchBody body)
+    private Execution? Prepare(LogIndex index, BatchBody body)
     {
         if (!body.IsMaterialised && _balances is null)
             return null;
         int size = (int)settings.Origin.TransactionBytes;
         var execution = new Execution(body, size, _heads.Read(body.Payload.Content.Span, size))
         {
-            Executor = HasCalls(body, _heads.HasMarks) ? _executor ??= new CallExecutor(settings, ports.Compute) : null,
+            Index = index,
+            Executor = HasCalls(body, _heads.HasMarks) ? _executor ??= new CallExecutor(settings, ports.Compute, ports.Calls) : null,
         };
         // Ordered nonces take the place of the book's memory of recent transfers.
         if (settings.Accounts is not { HasNonces: true })

@@ -1,4 +1,5 @@
 using Aurigraph.Node.Ledger;
+using Aurigraph.Units;
 
 namespace Aurigraph.Node.Ports;
 
@@ -8,6 +9,8 @@ public interface ILedgerWitness
     /// <summary>The ledger has opened its stored state, or has applied the next entry.</summary>
     /// <param name="point">Where it is now.</param>
     /// <param name="coversContent">Whether it has applied the <see cref="LedgerSwitch"/>.</param>
+    /// <exception cref="InvariantException">The node got another result when it first applied the entry. The ledger must
+    /// stop.</exception>
     void OnReached(LedgerPoint point, bool coversContent);
 
     /// <summary>A snapshot replaces the state. <see cref="OnReached"/> follows with its point.</summary>

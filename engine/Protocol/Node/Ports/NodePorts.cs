@@ -1,3 +1,4 @@
+using Aurigraph.Node.Calls;
 using Aurigraph.Units;
 
 namespace Aurigraph.Node.Ports;
@@ -40,6 +41,9 @@ public sealed record NodePorts
 
     /// <summary>Follows the ledger; null if nobody does. A node that compares its history sets this itself.</summary>
     public ILedgerWitness? Witness { get; init; }
+
+    /// <summary>Learns which calls are running; null if nothing watches. The node sets this itself.</summary>
+    internal CallWatch? Calls { get; init; }
 
     /// <summary>Sends answers to clients of the key-value store. By default, answers are discarded.</summary>
     public IClientPort Clients { get; init; } = NoClients.Instance;

@@ -10,4 +10,7 @@ public sealed record PeerPorts(IPeerLanes Lanes, IOperatorLog Log)
 
     /// <summary>The archive; null unless the node keeps one with bodies.</summary>
     public IArchiveContent? Archive { get; init; }
+
+    /// <summary>Keeps the running calls for the next start; null where a call cannot end the node's process.</summary>
+    public ICallMarks? CallMarks { get; init; }
 }

@@ -1,4 +1,5 @@
 using Aurigraph.Node.Agreement;
+using Aurigraph.Node.Calls;
 using Aurigraph.Node.Membership;
 using Aurigraph.Node.Ports;
 using Aurigraph.Node.Wire;
@@ -49,6 +50,9 @@ public sealed class ReadinessWatch
     /// <summary>A node is cut off when it has had no answer of a leader for this long.</summary>
     public Duration SilenceMax => _limits.SilenceMax;
 
+    /// <summary>Knows whether a call holds the node up; null if calls are not watched.</summary>
+    internal CallWatch? Calls { get; init; }
+
     private VirtualTime Now => _ports.Clock.Now;
 
     private bool FollowsLog => _settings.IsValidator || _settings.Follow != StreamContent.None;
@@ -63,9 +67,12 @@ public sealed class ReadinessWatch
             standing = _rules.Judge(position.Commit, position.Applied, Now);
         string? doubt = _history?.Obstacle;
         string? otherHistory = _history is { IsApart: true } ? doubt : null;
+        string? waiting = position.Obstacle ?? standing.NotReady ?? doubt;
+        if (waiting is not null && Calls?.InterruptionAfter(position.Applied) is { } interruption)
+            waiting = $"{waiting}; {interruption}";
         return standing with
         {
-            NotReady = otherHistory ?? position.Obstacle ?? standing.NotReady ?? doubt,
+            NotReady = otherHistory ?? Calls?.Obstacle ?? waiting,
             Outdated = otherHistory ?? standing.Outdated ?? doubt,
         };
     }

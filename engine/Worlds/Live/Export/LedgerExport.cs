@@ -1,7 +1,10 @@
 using System.Diagnostics.CodeAnalysis;
 using Aurigraph.Applications;
+using Aurigraph.Applications.Mixes;
+using Aurigraph.Applications.Schedules;
 using Aurigraph.Experiment;
 using Aurigraph.Live.Services;
+using Aurigraph.Node.Calls;
 using Aurigraph.Node.Transactions;
 using Aurigraph.Ordering.Batches;
 using Aurigraph.Storage;
@@ -38,6 +41,12 @@ internal sealed class LedgerExport
         _password = _service.ReadPassword(settings.PasswordFile);
         _health = new ServiceHealth(_service, log);
     }
+
+    /// <summary>The earlier versions and the skipped calls of the application.</summary>
+    public ExecutionSchedule Schedule { get; init; } = ExecutionSchedule.Empty;
+
+    /// <summary>Learns which call the export is executing; null if nothing watches. Set it before the export runs.</summary>
+    public CallWatch? Watch { get; set; }
 
     /// <summary>The first index that the export may still read; 0 until the database is known to hold this ledger.
     /// Thread-safe.</summary>
@@ -90,7 +99,8 @@ internal sealed class LedgerExport
         _cursor = cursor;
         long filled = archive.FilledEntries;
         var walk = new ArchiveWalk(archive.ReadFrom(cursor.Index), lastBatches.ToDictionary(id => id.Origin)) { Expired = archive.Expired };
-        var replay = new TransferReplay(rules.Accounts, remembered, _application);
+        var lane = new ExecutionLane(_application ?? new Payments(), rules.Accounts) { Schedule = Schedule, Watch = Watch };
+        var replay = new TransferReplay(rules.Accounts, remembered, lane);
         do
         {
             if (walk.Take(cursor, stop) is { } round)

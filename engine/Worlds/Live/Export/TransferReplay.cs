@@ -1,5 +1,5 @@
 using Aurigraph.Applications;
-using Aurigraph.Applications.Mixes;
+using Aurigraph.Applications.Schedules;
 using Aurigraph.Live.Intake;
 using Aurigraph.Node.Calls;
 using Aurigraph.Node.Ledger;
@@ -12,14 +12,13 @@ namespace Aurigraph.Live.Export;
 /// database, and only the accounts of one round are in memory. Pure.</summary>
 /// <param name="settings">The accounts.</param>
 /// <param name="remembered">The transfers that the ledger remembers at the cursor, oldest first.</param>
-/// <param name="application">The user's own application; null for the built-in one.</param>
-internal sealed class TransferReplay(AccountSettings settings, IReadOnlyList<Transfer> remembered, IApplication? application = null)
+/// <param name="lane">Executes the transactions.</param>
+internal sealed class TransferReplay(AccountSettings settings, IReadOnlyList<Transfer> remembered, ExecutionLane lane)
 {
     /// <summary>The outcome of a transfer that the ledger skipped because it remembered an equal one.</summary>
     public const string Repeated = "repeated";
 
     private readonly RecentTransfers _recent = new(remembered);
-    private readonly ExecutionLane _lane = new(application ?? new Payments(), settings);
     private int _remembered = remembered.Count;
 
     /// <summary>The accounts that a round may read or change.</summary>
@@ -50,7 +49,7 @@ internal sealed class TransferReplay(AccountSettings settings, IReadOnlyList<Tra
             {
                 Transfer transfer = batch.TransferAt(i);
                 batch.Outcomes[i] = (settings.HasNonces ? UseNonce(transfer, accounts) : remembers ? Remember(transfer) : null)
-                    ?? OutcomeWords.Of(_lane.Run(batch.TransactionAt(i), rows))!;
+                    ?? OutcomeWords.Of(lane.Run(batch.TransactionAt(i), new CallPlace(batch.Index, i), rows))!;
             }
             _recent.Commit();
         }
@@ -83,7 +82,7 @@ internal sealed class TransferReplay(AccountSettings settings, IReadOnlyList<Tra
     }
 
     /// <summary>Even an invalid transaction uses a nonce of its signer.</summary>
-    private long[] NamedBy(ReadOnlyMemory<byte> bytes) => _lane.TryRead(bytes.Span, out Transaction transaction)
+    private long[] NamedBy(ReadOnlyMemory<byte> bytes) => lane.TryRead(bytes.Span, out Transaction transaction)
         ? [transaction.Signer, .. transaction.Writes, .. transaction.Reads] : [Transfer.Read(bytes.Span).From];
 
     private sealed class Rows(AccountSettings settings, Dictionary<long, ExportedAccount> accounts, ulong hash) : IBalanceAccess

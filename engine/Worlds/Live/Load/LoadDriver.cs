@@ -59,6 +59,7 @@ public sealed class LoadDriver : IAsyncDisposable
         {
             Cluster = experiment.Live.Cluster,
             ScenarioDigest = digest,
+            Application = LedgerSetup.ApplicationOf(experiment),
             Chunk = experiment.Network.Chunk,
             Window = experiment.Network.Window, // Must be the same as on the node, which credits an eighth of its window at a time.
             Buffer = experiment.Network.PeerBuffer,

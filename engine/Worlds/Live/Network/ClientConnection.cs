@@ -60,6 +60,7 @@ public sealed class ClientConnection : IFrameSink, IDisposable
             Handshake.Version, ConnectionKind.Client, 0, NodeId.None, node, 0, options.Window.Bytes,
             options.ScenarioDigest, options.Cluster, Handshake.NewChallenge())
         {
+            Application = options.Application,
             Oldest = (ushort)options.OldestVersion,
         };
         var redial = new Redial(RedialPace.ForSilence(options.ElectionTimeout), options.Time);

@@ -11,6 +11,9 @@ public sealed record ClientOptions
     /// <summary>Digest of the <see cref="Agreement.NetworkTerms"/>. The node must have the same one.</summary>
     public required ReadOnlyMemory<byte> ScenarioDigest { get; init; }
 
+    /// <inheritdoc cref="Greeting.Application"/>
+    internal string Application { get; init; } = "";
+
     /// <summary>Maximum bytes passed to the socket at once.</summary>
     public ByteCount Chunk { get; init; } = new(256_000);
 

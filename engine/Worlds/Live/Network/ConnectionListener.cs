@@ -174,6 +174,7 @@ internal sealed class ConnectionListener(SocketNetwork network, SocketNetworkOpt
             (ushort)versions.Newest, outcome, options.Self, options.Incarnation, options.Window.Bytes,
             options.ScenarioDigest, options.Cluster, text)
         {
+            Application = options.Application,
             Oldest = (ushort)versions.Oldest,
         };
 
@@ -206,7 +207,8 @@ internal sealed class ConnectionListener(SocketNetwork network, SocketNetworkOpt
         if (VersionsFor(greeting) is var versions && versions.SharedWith(greeting.Versions) is null)
             return (RefusalKind.Version, $"{who} {versions.Against(greeting.Versions)}");
         if (!greeting.Digest.Span.SequenceEqual(options.ScenarioDigest.Span))
-            return (RefusalKind.Scenario, $"{who} {NetworkTerms.Difference(options.ScenarioDigest, greeting.Digest)}");
+            return (RefusalKind.Scenario,
+                $"{who} {NetworkTerms.Difference(options.ScenarioDigest, greeting.Digest, options.Application, greeting.Application)}");
         if (greeting.Receiver != options.Self && !(greeting.Kind == ConnectionKind.Client && greeting.Receiver.IsNone))
             return (RefusalKind.WrongNode, $"{who} expects {greeting.Receiver} here; this is {options.Self}");
         if (greeting.Kind == ConnectionKind.Client)

@@ -100,7 +100,8 @@ internal static class Dialer
             RefusalKind.Cluster =>
                 $"{who} belongs to another cluster ('{greeting.Cluster}' here, '{answer.Cluster}' there): "
                 + "correct the address or the name of the cluster",
-            RefusalKind.Scenario => $"{who} {NetworkTerms.Difference(greeting.Digest, answer.Digest)}",
+            RefusalKind.Scenario =>
+                $"{who} {NetworkTerms.Difference(greeting.Digest, answer.Digest, greeting.Application, answer.Application)}",
             RefusalKind.WrongNode => $"{who} is {answer.Node}: correct the address of {greeting.Receiver}",
             RefusalKind.Certificate => $"{who} does not accept this side's certificate: {answer.Text}",
             RefusalKind.TooMany => $"{who} has no room for more connections: close some, or raise its limit",

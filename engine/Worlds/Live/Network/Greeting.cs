@@ -29,6 +29,9 @@ internal readonly record struct Greeting(
 
     /// <summary>Version and commit of the sender, only for messages; empty if it does not tell them.</summary>
     public string Release { get; init; } = ProgramRelease.Text;
+
+    /// <summary>Name and version of the sender's own application, only for messages; empty if it has none, or does not tell.</summary>
+    public string Application { get; init; } = "";
 }
 
 /// <summary>The answer of the listening side.</summary>
@@ -55,6 +58,9 @@ internal readonly record struct GreetingAnswer(
 
     /// <summary>Whether the node knows <see cref="Aurigraph.Node.Wire.CommitQuery"/> and its answer. Releases up to 0.3.0 do not.</summary>
     public bool KnowsQueries { get; init; } = true;
+
+    /// <inheritdoc cref="Greeting.Application"/>
+    public string Application { get; init; } = "";
 }
 
 /// <summary>Kind of the dialling side.</summary>

@@ -18,8 +18,9 @@ namespace Aurigraph.Live.Network;
 /// cluster name with its length (1), text with its length (2), oldest version (2).</para>
 /// <para>The first version is the newest that a side speaks. A connection uses the newest that both speak. This layout must never change,
 /// so that any two releases can name each other in a refusal.</para>
-/// <para>Greeting and answer may end with the release and its length (1), and the answer then with flags (1). Readers ignore what
-/// follows the fields that they know, and the proofs cover all bytes, so a field at the end needs no new version.</para></summary>
+/// <para>Greeting and answer may end with the release and its length (1), and the answer then with flags (1). With the user's own
+/// application, its name and version follow, with their length (1). Readers ignore what follows the fields that they know, and the proofs
+/// cover all bytes, so a field at the end needs no new version.</para></summary>
 internal static class Handshake
 {
     /// <summary>The first version with this layout. Of an earlier one, only the number can be read.</summary>
@@ -56,6 +57,8 @@ internal static class Handshake
         at.Bytes(greeting.Challenge.Span);
         at.UInt16(greeting.Oldest);
         at.Text8(greeting.Release);
+        if (greeting.Application.Length > 0)
+            at.Text8(greeting.Application);
         return Finish(bytes, at.Position);
     }
 
@@ -74,6 +77,8 @@ internal static class Handshake
         at.UInt16(answer.Oldest);
         at.Text8(answer.Release);
         at.Byte(answer.KnowsQueries ? KnowsQueriesFlag : default);
+        if (answer.Application.Length > 0)
+            at.Text8(answer.Application);
         return Finish(bytes, at.Position);
     }
 
@@ -113,7 +118,8 @@ internal static class Handshake
             at.Bytes(SocketNetworkOptions.DigestSize), at.Text8(), at.Bytes(ClusterSecret.Size))
         {
             Oldest = at.UInt16(),
-            Release = at.Release(),
+            Release = at.OptionalText(),
+            Application = at.OptionalText(),
         };
     }
 
@@ -124,8 +130,9 @@ internal static class Handshake
             at.Bytes(SocketNetworkOptions.DigestSize), at.Text8(), at.Text16())
         {
             Oldest = at.UInt16(),
-            Release = at.Release(),
+            Release = at.OptionalText(),
             KnowsQueries = (at.Flags() & KnowsQueriesFlag) != 0,
+            Application = at.OptionalText(),
         };
     }
 
@@ -250,7 +257,7 @@ internal static class Handshake
         public string Text16() => Encoding.UTF8.GetString(Take(UInt16()));
 
         // It goes into logs, so it keeps only printable characters.
-        public string Release() => _rest.IsEmpty ? "" : string.Concat(Text8().Where(c => c is >= ' ' and <= '~'));
+        public string OptionalText() => _rest.IsEmpty ? "" : string.Concat(Text8().Where(c => c is >= ' ' and <= '~'));
 
         public byte Flags() => _rest.IsEmpty ? default : Byte();
 

@@ -148,6 +148,7 @@ internal sealed class PeerLane
             (ushort)versions.Newest, ConnectionKind.Peer, (byte)_class, _options.Self, _peer, _options.Incarnation,
             _options.Window.Bytes, _options.ScenarioDigest, _options.Cluster, Handshake.NewChallenge())
         {
+            Application = _options.Application,
             Oldest = (ushort)versions.Oldest,
         };
         (ITransport transport, GreetingAnswer answer) = await Dialer.ConnectAsync(

@@ -31,6 +31,9 @@ public sealed record SocketNetworkOptions
     /// <summary>Digest of the <see cref="NetworkTerms"/>. Nodes and clients with another one are refused.</summary>
     public required ReadOnlyMemory<byte> ScenarioDigest { get; init; }
 
+    /// <inheritdoc cref="Greeting.Application"/>
+    internal string Application { get; init; } = "";
+
     /// <summary>Tells this start of the node from others.</summary>
     public long Incarnation { get; init; }
 

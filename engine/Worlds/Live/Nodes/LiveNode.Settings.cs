@@ -90,6 +90,7 @@ internal sealed partial class LiveNode
             Peers = addresses.All.Keys.Where(p => p != Id).ToDictionary(p => p, p => EndPointOf(addresses.Peers(p))),
             Cluster = experiment.Live.Cluster,
             ScenarioDigest = _options.Digest,
+            Application = LedgerSetup.ApplicationOf(experiment),
             Incarnation = MonotonicClock.Instance.Now.Nanoseconds,
             Chunk = experiment.Network.Chunk,
             Window = experiment.Network.Window,

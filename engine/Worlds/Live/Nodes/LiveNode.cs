@@ -1,6 +1,7 @@
 using System.Net;
 using Akka.Actor;
 using Aurigraph.Experiment;
+using Aurigraph.Live.Compute;
 using Aurigraph.Live.Endpoints;
 using Aurigraph.Live.Intake;
 using Aurigraph.Live.Journal;
@@ -15,6 +16,7 @@ using Aurigraph.Live.Time;
 using Aurigraph.Node;
 using Aurigraph.Node.Agreement;
 using Aurigraph.Node.Batches;
+using Aurigraph.Node.Calls;
 using Aurigraph.Node.Events;
 using Aurigraph.Node.Intake;
 using Aurigraph.Node.Ledger;
@@ -48,6 +50,7 @@ internal sealed partial class LiveNode : IAsyncDisposable
     private NodeMeter? _meter; // Set once the node has started.
     private NodeEntry? _entry;
     private HistoryGuard? _history;
+    private CallWatch? _calls;
     private SocketNetwork? _network;
     private LoopPause? _pause;
     private volatile bool _hasCrashed;
@@ -119,7 +122,7 @@ internal sealed partial class LiveNode : IAsyncDisposable
         if (Interlocked.Exchange(ref _isBroken, 1) != 0 || _hasCrashed)
             return;
         Exception reason = cause is OutOfMemoryException ? OutOfHeap() : cause;
-        _log.Fail($"the node stopped: {reason.Message}");
+        _log.Fail($"the node stopped: {reason.Message.TrimEnd()} {_calls?.Explain(cause)}".TrimEnd());
         _options.Broken(Id, reason);
     }
 
@@ -207,11 +210,14 @@ internal sealed partial class LiveNode : IAsyncDisposable
             {
                 Folder = files,
                 Archive = feed is null ? null : new ArchiveContent(feed),
+                CallMarks = settings.Application is null ? null
+                    : _opened.Add(new MappedCallMarks(_options.DataFolder(Id), settings.ApplyParallelism)),
             },
         });
         if (entry.Peers is not { History: { } history, Agreement: { } agreement } peers)
             throw new InvariantException(Id, "a node with a data folder runs all protocols");
         WatchHistory(history, meter);
+        _calls = peers.Calls;
         _ = peers.Position.Following.ContinueWith(_ => _shared.Membership.OnFollowing(), TaskScheduler.Default);
         NodeEntrance? entrance = !settings.IsOrigin ? null : new NodeEntrance(Id, gate, entry.Submit, () => history.Obstacle is null)
         {
@@ -240,7 +246,7 @@ internal sealed partial class LiveNode : IAsyncDisposable
             _opened.OnClose(_shared.Usage!.Add(Id, journal, counters, loop));
         SingleSubmissions? submissions =
             entrance is null ? null : new SingleSubmissions(entrance, StatusesOf(settings, services), _shared.Verifier, loop.PostAt);
-        _opened.Add(services).Start(feed, submissions?.Statuses, agreement.Ledger);
+        _opened.Add(services).Start(feed, submissions?.Statuses, agreement.Ledger, peers.Calls);
         var view = new NodeView(Identity(experiment, addresses, settings), counters, Id, submissions, _options.DataFolder(Id))
         {
             Services = services,

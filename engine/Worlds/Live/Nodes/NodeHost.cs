@@ -32,6 +32,9 @@ public sealed class NodeHost(NodeHostOptions options) : IAsyncDisposable
     private ProcessWarmUp? _warmUp;
     private volatile bool _isClosed;
 
+    // The failure of a job since the latest start began. A node executes its log while it starts, before it counts as running.
+    private Exception? _failureOfJob;
+
     /// <summary>Once a node has started: completes when the process has warmed up. It never fails.</summary>
     public Task Warm => _warmUp?.Done ?? Task.CompletedTask;
 
@@ -58,7 +61,10 @@ public sealed class NodeHost(NodeHostOptions options) : IAsyncDisposable
         {
             ObjectDisposedException.ThrowIf(_isClosed, this);
             _shared ??= Share();
-            _running[node] = await LiveNode.StartAsync(node, options, _shared).ConfigureAwait(false);
+            Volatile.Write(ref _failureOfJob, null);
+            LiveNode started = _running[node] = await LiveNode.StartAsync(node, options, _shared).ConfigureAwait(false);
+            if (Interlocked.Exchange(ref _failureOfJob, null) is { } failure)
+                started.Break(failure);
             _shared.Membership.SetRunning(node, isRunning: true);
             _warmUp?.OnNodeUp();
         }
@@ -165,6 +171,7 @@ public sealed class NodeHost(NodeHostOptions options) : IAsyncDisposable
     /// <summary>A job of the shared threads threw. That is a bug, and no node of the process can be trusted any more.</summary>
     private void BreakAll(Exception cause)
     {
+        Interlocked.Exchange(ref _failureOfJob, cause);
         foreach (LiveNode node in _running.Values)
             node.Break(cause);
     }

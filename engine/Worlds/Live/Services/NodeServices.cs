@@ -4,6 +4,7 @@ using Aurigraph.Live.Intake;
 using Aurigraph.Live.Logging;
 using Aurigraph.Live.Nodes;
 using Aurigraph.Live.Statuses;
+using Aurigraph.Node.Calls;
 using Aurigraph.Storage.Archives;
 using Aurigraph.Units;
 using Microsoft.Extensions.Logging;
@@ -26,7 +27,7 @@ internal sealed class NodeServices : IAsyncDisposable
     {
         (_rules, _retention, _log) = (LedgerRules.Of(experiment), experiment.Storage.Retention, log);
         if (experiment.Live.Services.Postgres is { } postgres && postgres.ExporterIn(experiment.Deployment) == node)
-            _export = new LedgerExport(postgres, log, experiment.Application);
+            _export = new LedgerExport(postgres, log, experiment.Application) { Schedule = experiment.Schedule };
         if (experiment.Live.Services.Redis is not { } redis || node.Role != experiment.Workload.SubmitTo)
             return;
         // Without notices, the node would never hear which ledger it belongs to.
@@ -44,8 +45,10 @@ internal sealed class NodeServices : IAsyncDisposable
     /// <param name="archive">The node's archive; null if it keeps none.</param>
     /// <param name="submissions">The transactions of its clients; null if it admits none.</param>
     /// <param name="ledger">Completes with the number of the node's ledger.</param>
-    public void Start(ArchiveFeed? archive, StatusTable? submissions, Task<long> ledger)
+    /// <param name="calls">Watches the calls that the export executes; null if nothing does.</param>
+    public void Start(ArchiveFeed? archive, StatusTable? submissions, Task<long> ledger, CallWatch? calls)
     {
+        _export?.Watch = calls;
         if (_export is { } export && archive is not null)
             _running.Add(new BackgroundWork(stop => export.RunAsync(archive, _rules, stop)));
         if (archive is not null)

@@ -1,5 +1,6 @@
 using Aurigraph.Applications;
 using Aurigraph.Applications.Mixes;
+using Aurigraph.Applications.Schedules;
 using Aurigraph.Experiment;
 using Aurigraph.Measurement;
 using Aurigraph.Node.Events;
@@ -20,7 +21,8 @@ internal sealed class ApplicationAudit(ExperimentDefinition experiment, Action<s
 
     private const int ShownNumbersMax = 4;
 
-    private readonly IApplication _application = experiment.Application ?? new Payments(experiment.Workload.Mix);
+    private readonly ScheduledApplication _versions =
+        new(experiment.Application ?? new Payments(experiment.Workload.Mix), experiment.Schedule);
     private readonly AccountValues _before = new(), _after = new();
 
     // For each entry, the effects of its executed calls, in their order.
@@ -33,14 +35,16 @@ internal sealed class ApplicationAudit(ExperimentDefinition experiment, Action<s
         $"{Counted.Of(_failures, "transaction")} failed in the application and changed nothing. The first was {_firstFailure}");
 
     /// <summary>Executes a call.</summary>
-    /// <param name="index">Its entry.</param>
+    /// <param name="place">Where it is in the log.</param>
     /// <param name="bytes">The whole transaction.</param>
     /// <param name="read">Returns the balance of an account.</param>
     /// <param name="write">Changes the balance of an account.</param>
-    public TransferOutcome Execute(long index, ReadOnlySpan<byte> bytes, Func<int, long> read, Action<int, long> write)
+    public TransferOutcome Execute(CallPlace place, ReadOnlySpan<byte> bytes, Func<int, long> read, Action<int, long> write)
     {
+        long index = place.Entry;
         TransferOutcome outcome = !Call.TryRead(bytes, experiment.Workload.Accounts.Count, out Transaction call) ? TransferOutcome.Invalid
-            : call.Kind == Call.DeploymentKind ? TransferOutcome.NoTransfer : Run(index, call, read);
+            : call.Kind == Call.DeploymentKind ? TransferOutcome.NoTransfer
+            : IsLeftOut(place, call) ? TransferOutcome.Invalid : Run(index, call, read);
         ulong effect = (ulong)outcome;
         foreach (int account in outcome == TransferOutcome.Applied ? call.Writes : [])
         {
@@ -49,8 +53,6 @@ internal sealed class ApplicationAudit(ExperimentDefinition experiment, Action<s
         }
         _effects.TryAdd(index, []);
         _effects[index].Add(effect);
-        if (outcome == TransferOutcome.Applied)
-            note(BrokenInvariant(index, call));
         return outcome;
     }
 
@@ -63,11 +65,15 @@ internal sealed class ApplicationAudit(ExperimentDefinition experiment, Action<s
         if (position == effects.Count || effects.Count != executed.Effects.Length)
             return null;
         Range range = new TransactionRanges(executed.Content.Span, executed.Size).ToArray()[position];
-        string which = Call.TryRead(executed.Content.Span[range], long.MaxValue, out Transaction call) ? Words(call) : "no call";
+        string which = Call.TryRead(executed.Content.Span[range], long.MaxValue, out Transaction call)
+            ? Words(executed.Index.Value, call) : "no call";
         return $"{Property}: {executed.Node} gets another result than the plain model for transaction {position + 1} of entry "
             + $"{executed.Index}, {which}. Execute must depend only on the transaction and its accounts: not on a clock, on random "
             + "numbers or on state of its own";
     }
+
+    private bool IsLeftOut(CallPlace place, in Transaction call) =>
+        experiment.Application is not null && (_versions.Skips(place) || call.Kind >= _versions.At(place.Entry).Kinds.Count);
 
     private TransferOutcome Run(long index, in Transaction call, Func<int, long> read)
     {
@@ -75,13 +81,23 @@ internal sealed class ApplicationAudit(ExperimentDefinition experiment, Action<s
         long[] values = [.. accounts.Select(read)];
         values.CopyTo(_before.Open(call));
         values.CopyTo(_after.Open(call));
-        if (_after.Run(_application, call))
-            return TransferOutcome.Applied;
+        if (_after.Run(_versions.At(index), call))
+            return Check(index, call);
         if (_after.Failure is not { } failure)
             return TransferOutcome.Uncovered;
         _failures++;
-        _firstFailure ??= $"{Words(call)} in entry {index}: {failure.GetType().Name}: {failure.Message}";
+        _firstFailure ??= $"{Words(index, call)} in entry {index}: {failure.GetType().Name}: {failure.Message}";
         return TransferOutcome.Invalid;
+    }
+
+    /// <summary>Nodes survive a call that breaks <see cref="IApplication.KeepsTotal"/>, but it is still a bug.</summary>
+    private TransferOutcome Check(long index, in Transaction call)
+    {
+        string? wrongTotal = !_versions.At(index).KeepsTotal || _after.Total == _before.Total ? null
+            : $"{Property}: {Words(index, call)} in entry {index} changes the total by {_after.Total - _before.Total}, although "
+                + $"{nameof(IApplication.KeepsTotal)} is true";
+        note(BrokenInvariant(index, call) ?? wrongTotal);
+        return wrongTotal is null ? TransferOutcome.Applied : TransferOutcome.Invalid;
     }
 
     private string? BrokenInvariant(long index, in Transaction call)
@@ -89,7 +105,7 @@ internal sealed class ApplicationAudit(ExperimentDefinition experiment, Action<s
         string how = "is broken";
         try
         {
-            if (_application.InvariantHolds(call, _before, _after))
+            if (_versions.At(index).InvariantHolds(call, _before, _after))
                 return null;
         }
         catch (Exception thrown) when (thrown is not OutOfMemoryException)
@@ -97,16 +113,16 @@ internal sealed class ApplicationAudit(ExperimentDefinition experiment, Action<s
             how = $"throws {thrown.GetType().Name} ({thrown.Message})";
         }
         IEnumerable<string> changes = call.Writes.ToArray().Distinct().Select(a => $"account {a} from {_before[a]} to {_after[a]}");
-        return $"{Property}: the invariant of {_application.Name} {how} after {Words(call)} in entry {index}, which changes "
-            + string.Join(", ", changes.DefaultIfEmpty("nothing"));
+        return $"{Property}: the invariant of {_versions.At(index).Name} {how} after {Words(index, call)} in entry {index}, "
+            + "which changes " + string.Join(", ", changes.DefaultIfEmpty("nothing"));
     }
 
-    private string Words(in Transaction call)
+    private string Words(long index, in Transaction call)
     {
         long[] numbers = new long[Math.Min(ShownNumbersMax, call.Data.Length / sizeof(long))];
         for (int i = 0; i < numbers.Length; i++)
             numbers[i] = call.Number(i);
-        return $"`{_application.Kinds.ElementAtOrDefault(call.Kind)}` (writes [{string.Join(", ", call.Writes.ToArray())}], "
+        return $"`{_versions.At(index).Kinds.ElementAtOrDefault(call.Kind)}` (writes [{string.Join(", ", call.Writes.ToArray())}], "
             + $"reads [{string.Join(", ", call.Reads.ToArray())}], numbers [{string.Join(", ", numbers)}])";
     }
 }

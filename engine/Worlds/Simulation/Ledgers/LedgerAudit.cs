@@ -1,3 +1,4 @@
+using Aurigraph.Applications.Schedules;
 using Aurigraph.Consensus.Log;
 using Aurigraph.Experiment;
 using Aurigraph.Node.Archives;
@@ -163,7 +164,7 @@ internal sealed class LedgerAudit(Kernel kernel, ExperimentDefinition experiment
         {
             if (experiment.Crypto.Scheme != SignatureScheme.None && MarkedSignatures.IsForged(transaction.Span))
                 note($"{Property}: entry {index} has a transaction with a forged signature");
-            results.Add(_plain.Execute(index.Value, transaction.Span));
+            results.Add(_plain.Execute(new CallPlace(index.Value, results.Count), transaction.Span));
         }
         return [.. results];
     }

@@ -1,4 +1,5 @@
 using System.Buffers.Binary;
+using Aurigraph.Applications.Schedules;
 using Aurigraph.Node.Ledger;
 using Aurigraph.Node.Transactions;
 
@@ -27,9 +28,10 @@ internal sealed class PlainLedger(AccountSettings accounts, ApplicationAudit cal
     /// <summary>The number of different contracts that are deployed.</summary>
     public int Contracts => _contracts.Count;
 
-    /// <summary>Executes a transaction of the entry with an index, unless the rules skip it.</summary>
-    public TransferResult Execute(long index, ReadOnlySpan<byte> transaction)
+    /// <summary>Executes a transaction at a place in the log, unless the rules skip it.</summary>
+    public TransferResult Execute(CallPlace place, ReadOnlySpan<byte> transaction)
     {
+        long index = place.Entry;
         var head = Head.Of(transaction);
         Head key = accounts.HasNonces ? head with { Payee = 0, Amount = 0 } : head;
         if (WhySkipped(head, key) is { } skipped)
@@ -41,7 +43,7 @@ internal sealed class PlainLedger(AccountSettings accounts, ApplicationAudit cal
         }
         bool isCall = Call.IsMarked(transaction);
         void Write(int account, long balance) => Change(account, Latest(account) with { Index = index, Balance = balance });
-        TransferOutcome outcome = isCall ? calls.Execute(index, transaction, account => Latest(account).Balance, Write) : Pay(index, head);
+        TransferOutcome outcome = isCall ? calls.Execute(place, transaction, account => Latest(account).Balance, Write) : Pay(index, head);
         if (outcome == TransferOutcome.NoTransfer)
         {
             ReadOnlySpan<byte> code = isCall ? ContractDeployment.CodeOf(transaction) : transaction.Slice(Head.Size, head.CodeLength);

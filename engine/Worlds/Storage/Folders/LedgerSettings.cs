@@ -1,4 +1,6 @@
 using System.Globalization;
+using Aurigraph.Applications.Mixes;
+using Aurigraph.Applications.Schedules;
 using Aurigraph.Consensus;
 using Aurigraph.Experiment;
 using Aurigraph.Node.Ledger;
@@ -20,6 +22,9 @@ public sealed record LedgerSettings(
     /// <summary>The name and the version of the user's own application; empty for the built-in one, which a folder does not name.</summary>
     public string Application { get; init; } = "";
 
+    /// <summary>The earlier versions and the skipped calls of that application.</summary>
+    public ExecutionSchedule Schedule { get; init; } = ExecutionSchedule.Empty;
+
     /// <summary>Bytes of a plain transfer with its signature.</summary>
     internal long TransactionBytes => TransactionSize + Crypto.SignatureSize.Bytes;
 
@@ -35,6 +40,10 @@ public sealed record LedgerSettings(
         _ => throw new InvalidOperationException($"Unknown signature scheme: {Crypto.Scheme}."),
     };
 
+    /// <summary>A value of <see cref="Application"/> in words.</summary>
+    public static string Describe(string application) =>
+        application.Split(' ') is [var name, var version] ? $"version {version} of `{name}`" : $"the built-in `{Payments.OwnName}`";
+
     /// <summary>The keys and their values as a scenario has them. Both are part of the folder's format.</summary>
     internal IEnumerable<(string Key, string Value)> Values()
     {
@@ -43,7 +52,7 @@ public sealed record LedgerSettings(
         yield return ("consensus.protocol", Protocol.Name);
         yield return ("crypto.scheme", Scheme);
         if (Application.Length > 0)
-            yield return (StoredSettings.ApplicationKey, Application);
+            yield return (StoredSettings.ApplicationKey, Application + Schedule.Encode());
         if (Crypto.Scheme != SignatureScheme.None)
             yield return ("seed", Seed.ToString(CultureInfo.InvariantCulture));
     }

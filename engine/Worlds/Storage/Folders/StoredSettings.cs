@@ -1,6 +1,5 @@
 using System.Globalization;
 using System.Text;
-using Aurigraph.Applications.Mixes;
 using Aurigraph.Experiment;
 using Aurigraph.Storage.Segments;
 using Aurigraph.Units;
@@ -57,7 +56,8 @@ public static class StoredSettings
             new SettingsEvidence(path, ledger, settings.Engine).RequireMatch();
             return;
         }
-        RequireApplication(path, recorded.GetValueOrDefault(ApplicationKey, ""), ledger.Application);
+        recorded.Remove(ApplicationKey, out string? application);
+        ApplicationChange.Require(path, application ?? "", ledger, executes: settings.Node.Role != NodeRole.Slim);
         (string Key, string Value)[] changed = [.. ledger.Values().Where(v => recorded.GetValueOrDefault(v.Key, v.Value) != v.Value)];
         if (changed.Length > 0)
             throw Refusal(path, $"the folder was written with {Listed(changed.Select(c => (c.Key, recorded[c.Key])))}, "
@@ -70,11 +70,10 @@ public static class StoredSettings
     /// <exception cref="DataFolderException">They differ.</exception>
     internal static void RequireApplication(StorePath path, string stored, string wanted)
     {
-        static string Words(string application) =>
-            application.Split(' ') is [var name, var version] ? $"version {version} of `{name}`" : $"the built-in `{Payments.OwnName}`";
         if (stored != wanted)
             throw new DataFolderException(FolderError.OtherSettings, path,
-                $"the folder belongs to another application: it was written by {Words(stored)}, but the scenario runs {Words(wanted)}",
+                $"the folder belongs to another application: it was written by {LedgerSettings.Describe(stored)}, "
+                + $"but the scenario runs {LedgerSettings.Describe(wanted)}",
                 "Run the program and the `application` that wrote it, or give this network new data folders");
     }
 

@@ -61,6 +61,7 @@ internal static class InfoEndpoint
                 ["contract_bytes"] = ContractDeployment.Room(identity.TransactionSize),
                 ["call_bytes"] = identity.Calls.BytesMax,
                 ["application"] = identity.Calls.Application?.Name ?? Payments.OwnName,
+                ["application_version"] = (identity.Calls.Application ?? new Payments()).Version,
                 ["nonces"] = identity.NonceRule,
                 ["outcomes_kept"] = identity.KeptOutcomes,
                 ["batch_streams"] = BatchStreamsOf(context),

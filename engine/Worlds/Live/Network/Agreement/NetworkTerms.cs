@@ -3,6 +3,7 @@ using System.Security.Cryptography;
 using System.Text;
 using Aurigraph.Consensus;
 using Aurigraph.Experiment;
+using Aurigraph.Storage.Folders;
 using Aurigraph.Worlds;
 
 namespace Aurigraph.Live.Network.Agreement;
@@ -16,6 +17,7 @@ public static class NetworkTerms
 {
     private const int WholeSize = 8;
     private const int TermSize = 2;
+    private const int ApplicationTerm = 11;
 
     private static readonly (string Keys, Func<ExperimentDefinition, FormattableString> Value)[] Terms =
     [
@@ -30,7 +32,7 @@ public static class NetworkTerms
         ("`storage.nonces`", e => $"{e.Storage.Nonces}"),
         ("`storage.state`, `storage.engine` or whole checkpoints", e => $"{e.Storage.IsOnDisk} {e.Storage.WritesWholeCheckpoints}"),
         ("the slowdown", e => $"{e.Live.Slowdown:R}"),
-        ("`application` or its version", e => $"{LedgerSetup.ApplicationOf(e)}"),
+        ("`application` or `execution`", e => $"{LedgerSetup.ApplicationOf(e)}{e.Schedule.Encode()}"),
     ];
 
     /// <summary>Computes the digest of a scenario: <see cref="SocketNetworkOptions.DigestSize"/> bytes.</summary>
@@ -48,8 +50,15 @@ public static class NetworkTerms
     }
 
     /// <summary>Describes a side with another digest, as a clause with a remedy.</summary>
-    internal static string Difference(ReadOnlyMemory<byte> here, ReadOnlyMemory<byte> there)
+    internal static string Difference(
+        ReadOnlyMemory<byte> here, ReadOnlyMemory<byte> there, string applicationHere = "", string applicationThere = "")
     {
+        ReadOnlySpan<byte> termThere = there.Span[PlaceOf(ApplicationTerm)];
+        // Release 0.4.0 does not tell its application, but its term is not empty.
+        bool isUntold = applicationThere.Length == 0 && termThere.ContainsAnyExcept((byte)0);
+        if (applicationHere != applicationThere && !termThere.SequenceEqual(here.Span[PlaceOf(ApplicationTerm)]))
+            return $"runs {(isUntold ? "another application or version" : LedgerSettings.Describe(applicationThere))}, but this side "
+                + $"runs {LedgerSettings.Describe(applicationHere)}: start both with the same program and the same `application`";
         string[] keys = [.. Terms.Where((_, i) => !here.Span[PlaceOf(i)].SequenceEqual(there.Span[PlaceOf(i)])).Select(t => t.Keys)];
         return $"runs another scenario (digest {Convert.ToHexStringLower(here.Span[..4])}.. here, "
             + $"{Convert.ToHexStringLower(there.Span[..4])}.. there){(keys.Length > 0 ? ", which differs in " : "")}"
