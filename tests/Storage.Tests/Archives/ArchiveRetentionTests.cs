@@ -12,6 +12,8 @@ public sealed class ArchiveRetentionTests : IDisposable
     private readonly Clocks _time = new();
     private readonly ConcurrentQueue<string> _log = new();
 
+    private string Confirmation => Path.Combine(_archive.Folder, "trust-file-times");
+
     public void Dispose() => _archive.Dispose();
 
     [Theory]
@@ -54,19 +56,59 @@ public sealed class ArchiveRetentionTests : IDisposable
         Assert.Equal(0, await RunAsync(days: 15));
         Assert.Equal(0, await RunAsync(days: 14));
         Assert.Equal(27, await RunAsync(days: 2));
-        Assert.Equal(["the retention deletes segments 1 to 9 of the archive, with entries 1 to 27"], _log);
+        Assert.Equal(["the retention deletes segments 1 to 9 of the archive, with entries 1 to 27"], _log.Skip(hasCatalog ? 0 : 1));
         Assert.Empty(_archive.Verify().Damage);
     }
 
+    [Theory]
+    [InlineData("missing")]
+    [InlineData("damaged")]
+    [InlineData("outdated")]
+    public async Task Segments_of_unknown_age_stay_for_a_whole_retention_however_old_their_files_look(string catalog)
+    {
+        await _archive.WriteAsync(1, 6);
+        byte[] outdated = await File.ReadAllBytesAsync(_archive.Catalog);
+        await _archive.WriteAsync(7, 30);
+        File.Delete(_archive.Catalog);
+        if (catalog != "missing")
+            await File.WriteAllBytesAsync(_archive.Catalog, catalog == "outdated" ? outdated : outdated[..40]);
+        for (int segment = 1; segment <= 9; segment++)
+            File.SetLastWriteTimeUtc(_archive.SegmentAt(segment), _time.Now.UtcDateTime.AddDays(-400));
+
+        Assert.Equal(0, await RunAsync(days: 29));
+        Assert.Contains("`archive/trust-file-times`", Assert.Single(_log), StringComparison.Ordinal);
+        Assert.Equal(27, await RunAsync(days: 2));
+    }
+
     [Fact]
-    public async Task An_archive_of_an_earlier_release_keeps_the_ages_that_it_had_at_its_last_write()
+    public async Task Ages_that_an_earlier_release_may_have_guessed_delete_nothing()
+    {
+        await _archive.WriteAsync(1, 30);
+        await RunAsync(days: 29);
+        // In release 0.4.0, the checksum follows right after the spans.
+        byte[] content = (await File.ReadAllBytesAsync(_archive.Catalog))[..^8];
+        await File.WriteAllBytesAsync(_archive.Catalog, [.. content, .. BitConverter.GetBytes(Crc32C.Of(content))]);
+
+        Assert.Equal(0, await RunAsync(days: 29));
+        Assert.Contains("`archive/trust-file-times`", Assert.Single(_log), StringComparison.Ordinal);
+        Assert.Equal(27, await RunAsync(days: 2));
+    }
+
+    [Theory]
+    [InlineData(0)]
+    [InlineData(2)]
+    public async Task Confirmed_file_times_give_an_archive_the_ages_that_it_had_at_its_last_write(int startsBefore)
     {
         await _archive.WriteAsync(1, 30);
         File.Delete(_archive.Catalog);
+        for (int start = 0; start < startsBefore; start++)
+            await RunAsync(days: 0);
         for (int segment = 1; segment <= 10; segment++)
             File.SetLastWriteTimeUtc(_archive.SegmentAt(segment), _time.Now.UtcDateTime.AddDays(-100 + (3 * segment)));
+        await File.WriteAllTextAsync(Confirmation, "");
 
         Assert.Equal(0, await RunAsync(days: 2));
+        Assert.False(File.Exists(Confirmation));
         Assert.Equal(6, await RunAsync(days: 5));
     }
 

@@ -20,6 +20,11 @@ internal sealed record ArchiveCatalog(SegmentNumbers Segments, long LastEnd, IRe
     public const string FileName = "catalog";
 
     private const int Format = 1;
+
+    /// <summary>Follows the spans, and says that each age was counted or confirmed. Release 0.4.0 writes none, and may have guessed its
+    /// ages. It overlooks this number, whereas another <see cref="Format"/> would make it guess again.</summary>
+    private const int AgesVersion = 2;
+
     private const int FingerprintBytes = 4096;
 
     /// <summary>The catalog that describes no segment.</summary>
@@ -27,6 +32,9 @@ internal sealed record ArchiveCatalog(SegmentNumbers Segments, long LastEnd, IRe
 
     /// <summary>Tells the last segment from another one with its number, which a node writes after segments were moved away.</summary>
     public uint Fingerprint { get; init; }
+
+    /// <summary>Whether the file had ages that may be guesses. They are not among the <see cref="Ages"/>.</summary>
+    public bool HasDroppedAges { get; private init; }
 
     /// <summary>Reads the catalog of a log. It is empty if the file is missing, damaged or of a later release, or does not fit.</summary>
     /// <param name="log">The log; see <see cref="ArchiveFolders"/>.</param>
@@ -67,6 +75,7 @@ internal sealed record ArchiveCatalog(SegmentNumbers Segments, long LastEnd, IRe
         writer.Int(Spans.Count);
         foreach (ArchiveSpan span in Spans)
             WriteSpan(writer, span);
+        writer.Int(AgesVersion);
         writer.Int((int)Crc32C.Of(writer.Written));
         Durable.Replace(folder.Child(FileName), writer.Written, isSynced);
     }
@@ -76,7 +85,7 @@ internal sealed record ArchiveCatalog(SegmentNumbers Segments, long LastEnd, IRe
         if (bytes.Length < 2 * sizeof(int)
             || BinaryPrimitives.ReadUInt32LittleEndian(bytes[^sizeof(int)..]) != Crc32C.Of(bytes[..^sizeof(int)]))
             return null;
-        var reader = new RecordReader(bytes);
+        var reader = new RecordReader(bytes[..^sizeof(int)]);
         if (reader.Int() != Format)
             return null;
         (long end, uint fingerprint) = (reader.Long(), (uint)reader.Int());
@@ -85,7 +94,12 @@ internal sealed record ArchiveCatalog(SegmentNumbers Segments, long LastEnd, IRe
         var spans = new ArchiveSpan[reader.Int()];
         for (int i = 0; i < spans.Length; i++)
             spans[i] = ReadSpan(ref reader, log);
-        return new ArchiveCatalog(segments, end, spans, ages) { Fingerprint = fingerprint };
+        bool areAgesSure = !reader.IsAtEnd && reader.Int() == AgesVersion;
+        return new ArchiveCatalog(segments, end, spans, areAgesSure ? ages : SegmentAges.None)
+        {
+            Fingerprint = fingerprint,
+            HasDroppedAges = !areAgesSure && ages.Marks.Count > 0,
+        };
     }
 
     private static void WritePairs(RecordWriter writer, IReadOnlyList<(long, long)> pairs)

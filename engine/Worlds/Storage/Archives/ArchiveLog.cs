@@ -8,6 +8,9 @@ namespace Aurigraph.Storage.Archives;
 /// archives have no gap. Only the members that read are thread-safe.</summary>
 internal sealed partial class ArchiveLog : IDisposable
 {
+    /// <summary>The file with which an operator confirms, for one start, that the times of the segments' files are right.</summary>
+    public const string ConfirmationFile = "trust-file-times";
+
     /// <summary>Bounds the files whose times are read when ages are estimated.</summary>
     private const int AgeSamplesMax = 200;
 
@@ -30,6 +33,9 @@ internal sealed partial class ArchiveLog : IDisposable
         _settings = settings with { MayLackSegments = true, SpareFiles = 0, ClosesOldFiles = true };
     }
 
+    /// <summary>Whether the start found full segments of unknown age. They count as new.</summary>
+    public bool HasUnknownAges { get; private set; }
+
     /// <summary>Opens the log, and shows its entries to readers. Reads the last segment, and those that the catalog lacks.</summary>
     /// <param name="now">The machine's time, in UTC.</param>
     /// <param name="notes">Receives what was found and repaired.</param>
@@ -48,8 +54,8 @@ internal sealed partial class ArchiveLog : IDisposable
         var found = SegmentFolder.Read(_folder, present, _catalog.Segments, new ArchiveRecords(_spans), notes);
         // A crash leaves entries in at most two segments after the catalog. With more, the catalog is lost, or a release has run that
         // counts no time. Empty segments prove nothing: each start that fails adds one, perhaps with a wrong clock.
-        if (_spans.LastSegment > _catalog.Segments.Last + 2)
-            _catalog = _catalog with { Ages = EstimateAges(present.Within(0, _spans.LastSegment), now) };
+        HasUnknownAges = _catalog.HasDroppedAges || _spans.LastSegment > _catalog.Segments.Last + 2;
+        TakeConfirmedAges(present, now, notes);
         _log = SegmentLog.Open(_folder, _settings, _counters, found);
         foreach (ArchiveSpan span in _catalog.Spans)
         {
@@ -126,6 +132,21 @@ internal sealed partial class ArchiveLog : IDisposable
     }
 
     /// <summary>Call it before the start writes to the log: with a clock that is ahead, that would make all other files look old.</summary>
+    private void TakeConfirmedAges(SegmentNumbers present, DateTime now, ICollection<RecoveryNote> notes)
+    {
+        StorePath confirmation = _folder.Child(ConfirmationFile);
+        if (!confirmation.IsFile)
+            return;
+        // It goes first, so that it can never vouch for files that are written later.
+        confirmation.Delete();
+        _folder.SyncFolder();
+        long lastWithEntries = _catalog.Spans.Select(span => span.LastSegment).Append(_spans.LastSegment).Max();
+        if (present.Within(0, lastWithEntries) is not { Last: > 0 } written)
+            return;
+        (_catalog, HasUnknownAges) = (_catalog with { Ages = EstimateAges(written, now) }, false);
+        notes.Add(new RecoveryNote(confirmation, 0, "took the ages of the segments from the times of their files, and removed this file"));
+    }
+
     private SegmentAges EstimateAges(SegmentNumbers present, DateTime now)
     {
         long step = (present.Count / AgeSamplesMax) + 1;

@@ -17,6 +17,7 @@ public sealed class ArchiveRetention(ArchiveFeed archive, Duration? retention, F
 
     private (long Timestamp, DateTimeOffset TimeOfDay) _looked = (time.GetTimestamp(), time.GetUtcNow());
     private long _agedAt = time.GetTimestamp();
+    private bool _hasLooked;
 
     /// <summary>The time from one look to the next.</summary>
     public TimeSpan Interval { get; } =
@@ -38,6 +39,11 @@ public sealed class ArchiveRetention(ArchiveFeed archive, Duration? retention, F
         Task aged = archive.AgeAsync(TakePassed);
         if (retention is not { } kept)
             return aged;
+        if (archive.HasUnknownAges && !_hasLooked)
+            Warn?.Invoke("the ages of older segments of the archive are not known, so they stay for a whole `storage.retention` from now, "
+                + "and the archive may grow to twice its usual size. If the times of their files are right, create the file "
+                + $"`{StorageProvider.ArchiveFolder}/{ArchiveLog.ConfirmationFile}` in the data folder, and restart the node");
+        _hasLooked = true;
         if (step.Duration() >= StepMin)
             Warn?.Invoke($"the machine's clock has jumped {(step > TimeSpan.Zero ? "forward" : "back")} by "
                 + $"{(long)step.Duration().TotalSeconds} s. The retention counts only the time for which the node runs, so this deletes "

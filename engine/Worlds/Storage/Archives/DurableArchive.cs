@@ -48,6 +48,9 @@ internal sealed class DurableArchive : IArchive, IDisposable
     /// <summary>What readers may read.</summary>
     public ArchiveExtent Extent { get; }
 
+    /// <inheritdoc cref="ArchiveLog.HasUnknownAges"/>
+    public bool HasUnknownAges => _logs[ArchiveFolders.Streamed].HasUnknownAges;
+
     /// <inheritdoc/>
     public void Store(IReadOnlyList<LogEntry> entries, long bytes, IActorRef replyTo, object completion) =>
         Store(entries, new HashLink?[entries.Count], bytes, replyTo, completion);

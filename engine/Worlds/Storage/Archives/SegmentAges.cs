@@ -11,7 +11,7 @@ internal sealed record SegmentAges(IReadOnlyList<(long Segment, TimeSpan Age)> M
     /// <summary>The ages of an archive without a full segment.</summary>
     public static SegmentAges None { get; } = new([]);
 
-    /// <summary>Estimates ages that were not counted. A segment is as old as it was at the last write to the archive.</summary>
+    /// <summary>Takes ages from times that the operator has confirmed. A segment is as old as it was at the last write.</summary>
     /// <param name="written">Some segments, oldest first, with the times of their files.</param>
     /// <param name="lastWrite">The time of the last write, or the present if that is earlier.</param>
     public static SegmentAges Estimated(IEnumerable<(long Segment, DateTime At)> written, DateTime lastWrite)
