@@ -16,10 +16,12 @@ internal sealed class AgreementRules(IReadOnlyList<NodeId> peers, int newest, in
 {
     private readonly Dictionary<NodeId, int> _connected = [];
     private readonly Dictionary<NodeId, PeerNotice> _notices = [];
-    private readonly HashSet<NodeId> _met = [];
 
-    /// <summary>Whether this node has founded its network since it started, so that it has met all nodes that have taken part.</summary>
+    /// <summary>Whether this node is known to have founded its network, so that it has met all nodes that have taken part.</summary>
     public bool IsFounder { get; set; }
+
+    /// <summary>Whom this node has met since its disk was empty; null if that is not known, or does not matter.</summary>
+    public FoundingRecord? Founding { get; set; }
 
     /// <summary>Validators that join later, and for which a new network does not wait.</summary>
     public IReadOnlyList<NodeId> Late { get; init; } = [];
@@ -33,16 +35,12 @@ internal sealed class AgreementRules(IReadOnlyList<NodeId> peers, int newest, in
             ? peers.Select(p => _notices[p].Validators).Append(validators).Min()
             : null;
 
-    /// <summary>The peers whose promise a version needs. Until a node that admits transactions has come, waiting costs nothing.</summary>
-    private IEnumerable<NodeId> Needed => IsFounder && (admitting == NodeRole.Validator || _met.Any(p => p.Role == admitting))
-        ? peers.Where(p => (p.Role == NodeRole.Validator && !Late.Contains(p)) || _met.Contains(p))
-        : peers;
-
     /// <summary>The control lane to a peer is up, with this version.</summary>
     public void LaneUp(NodeId peer, int version)
     {
         _connected[peer] = version;
-        _met.Add(peer);
+        if (Founding is { } founding && !IsNeededFromStart(peer) && !founding.Met.Contains(peer))
+            Founding = founding with { Met = [.. founding.Met, peer] };
     }
 
     /// <summary>Whether all nodes have exactly this node's validators, so that no other one is wanted any more.</summary>
@@ -58,10 +56,13 @@ internal sealed class AgreementRules(IReadOnlyList<NodeId> peers, int newest, in
     public StoredVersions Next(StoredVersions stored)
     {
         PeerNotice[] heard = [.. _notices.Values.Where(n => n.Promised <= newest)];
-        int spokenByAll = Needed.Select(p => _connected.GetValueOrDefault(p)).Append(newest).Min();
+        int inUse = heard.Select(n => n.State).Append(stored.State).Max();
+        NodeId[] needed = [.. Needed(FoundingAt(inUse))];
+        int spokenByAll = needed.Select(p => _connected.GetValueOrDefault(p)).Append(newest).Min();
         int promised = heard.Select(n => n.Promised).Append(spokenByAll).Append(stored.Promised).Max();
-        int promisedByAll = Needed.Select(p => _notices.GetValueOrDefault(p).Promised).Append(promised).Min();
-        return new StoredVersions(promised, heard.Select(n => n.State).Append(promisedByAll).Append(stored.State).Max());
+        int promisedByAll = needed.Select(p => _notices.GetValueOrDefault(p).Promised).Append(promised).Min();
+        int state = Math.Max(inUse, promisedByAll);
+        return new StoredVersions(promised, state) { Founding = FoundingAt(state) };
     }
 
     /// <summary>The peers that keep the network from using this node's newest version, or from taking in its validators.</summary>
@@ -69,4 +70,15 @@ internal sealed class AgreementRules(IReadOnlyList<NodeId> peers, int newest, in
         !_connected.TryGetValue(p, out int version) || version < newest
         || (stored.State < stored.Promised && _notices.GetValueOrDefault(p).Promised < stored.Promised)
         || (_notices.TryGetValue(p, out PeerNotice notice) && notice.Validators < validators));
+
+    /// <summary>The record of the founding, if a network that uses this version is still new.</summary>
+    private FoundingRecord? FoundingAt(int state) => state < Founding?.Version ? Founding : null;
+
+    /// <summary>The peers whose promise a version needs. Until a node that admits transactions has come, waiting costs nothing.</summary>
+    private IEnumerable<NodeId> Needed(FoundingRecord? founding) =>
+        IsFounder && founding is { Met: var met } && (admitting == NodeRole.Validator || met.Any(p => p.Role == admitting))
+            ? peers.Where(p => IsNeededFromStart(p) || met.Contains(p))
+            : peers;
+
+    private bool IsNeededFromStart(NodeId peer) => peer.Role == NodeRole.Validator && !Late.Contains(peer);
 }

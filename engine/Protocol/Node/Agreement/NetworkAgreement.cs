@@ -24,7 +24,6 @@ public sealed class NetworkAgreement : IChore
     private readonly IAgreementStore _folder;
     private readonly NodeLink _node;
     private readonly HistoryGuard _history;
-    private readonly bool _wasFounded;
     private StoredVersions _stored;
     private int _admitted;
     private bool _hasRequestedVoters;
@@ -51,9 +50,8 @@ public sealed class NetworkAgreement : IChore
             Late = settings.Mix is null ? [] : settings.Joining,
         };
         _stored = folder.Versions;
-        // A simulation presets the founders on empty disks. Its network is still new, and need not wait for late validators.
-        bool startsWithoutLate = _rules.Late.Count > 0 && ports.Log.DiskGeneration.Founders is [] && ports.Log.Recover().State is null;
-        _wasFounded = settings.IsValidator && ports.Log.DiskGeneration.IsFounded && !startsWithoutLate;
+        if (settings.IsValidator)
+            _rules.Founding = MayBeFounding() ? new FoundingRecord(Newest, _stored.Founding?.Met ?? []) : _stored.Founding;
         LearnFounders();
         history.Changed += Wake;
     }
@@ -154,6 +152,15 @@ public sealed class NetworkAgreement : IChore
         Wake();
     }
 
+    /// <summary>Whether this validator has not taken part in a network yet.</summary>
+    private bool MayBeFounding() => _ports.Log.DiskGeneration.Founders switch
+    {
+        null => true,
+        // A simulation presets the founders on empty disks. Its network counts as new only if that saves waiting for late validators.
+        [] when _rules.Late.Count == 0 => false,
+        _ => _ports.Log.Recover().State is null,
+    };
+
     /// <summary>Takes what the disk of a validator knows of the founders. Other nodes have none to go by.</summary>
     private void LearnFounders()
     {
@@ -164,7 +171,11 @@ public sealed class NetworkAgreement : IChore
         _ledger.TrySetResult(_ownLedger);
         _history.Found(_ownLedger);
         lock (_gate)
-            _rules.IsFounder = !_wasFounded && disk.NumberOf(_settings.Self) == disk.Number;
+        {
+            _rules.IsFounder = disk.NumberOf(_settings.Self) == disk.Number;
+            if (!_rules.IsFounder)
+                _rules.Founding = null;
+        }
     }
 
     /// <summary>A folder whose history is in doubt stays as it is, so that the release that wrote it still opens it.</summary>

@@ -46,7 +46,7 @@ public sealed class AgreementFiles : IAgreementStore
     /// <inheritdoc/>
     public void WriteVersions(StoredVersions versions)
     {
-        if (Trail.Head.Index > LogIndex.Zero)
+        if (Trail.Head.Index > LogIndex.Zero && (versions.Promised, versions.State) != (Versions.Promised, Versions.State))
             _folder.Machine.Reached(RarePaths.VersionRaised);
         VersionsFile.Write(_folder, versions);
         _hasWrittenVersions = true;
