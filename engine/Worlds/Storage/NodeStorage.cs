@@ -91,7 +91,14 @@ public sealed class NodeStorage : IAsyncDisposable
     /// <param name="newest">The newest protocol version that the node speaks.</param>
     /// <exception cref="DataFolderException">A file cannot be read, or the node has promised a version that it would not speak
     /// now.</exception>
-    public AgreementFiles OpenAgreement(int newest) => _agreement = new AgreementFiles(_folder.Path, _settings, newest);
+    /// <exception cref="StoreFailedException">The identity cannot be written.</exception>
+    public AgreementFiles OpenAgreement(int newest)
+    {
+        AgreementFiles files = _agreement = new AgreementFiles(_folder.Path, _settings, newest);
+        if (files.HasWrittenSettings)
+            _folder.Touch(Parts());
+        return files;
+    }
 
     /// <summary>Returns what a slim node that receives bodies uses in place of <see cref="Archive"/> and <see cref="State"/>.</summary>
     /// <param name="recovered">The state that the node starts from.</param>
@@ -112,7 +119,10 @@ public sealed class NodeStorage : IAsyncDisposable
     private FolderParts Parts() => new(
         _settings.Sync == SyncMode.Batch ? _log.CommittedTo : default, State.IsDurable,
         _foundProtocol || _agreement is { HasWrittenVersions: true },
-        _archive.Extent.LastIndex, _foundSettings || _agreement is { HasWrittenSettings: true });
+        _archive.Extent.LastIndex, _foundSettings || _agreement is { HasWrittenSettings: true })
+    {
+        Application = _agreement is { HasWrittenSettings: true } ? _settings.Ledger?.Application : Identity.Parts.Application,
+    };
 
     private void Touch()
     {

@@ -33,11 +33,11 @@ internal sealed class RunningNodes : IAsyncDisposable
         (Experiment, Digest, Addresses) = (reading.Experiment!, ScenarioDigest.Of(reading.ResolvedYaml),
             new AddressBook(reading.Experiment!));
 
-    public ExperimentDefinition Experiment { get; }
+    public ExperimentDefinition Experiment { get; private set; }
 
-    public ReadOnlyMemory<byte> Digest { get; }
+    public ReadOnlyMemory<byte> Digest { get; private set; }
 
-    public AddressBook Addresses { get; }
+    public AddressBook Addresses { get; private set; }
 
     /// <summary>The folder that holds the data folders of all nodes.</summary>
     public string Data => _data.FullName;
@@ -69,6 +69,17 @@ internal sealed class RunningNodes : IAsyncDisposable
         int port = FreePorts.Find(count * LiveSettings.PortsPerNode)!.Value;
         return new RunningNodes(
             ScenarioReader.Read(scenario, [.. overrides, $"live.basePort={port.ToString(CultureInfo.InvariantCulture)}"]));
+    }
+
+    /// <summary>Takes a scenario that has its addresses, without starting any node.</summary>
+    public static RunningNodes Of(ScenarioReading reading) => new(reading);
+
+    /// <summary>Gives another scenario to the nodes that start from now on. Running nodes must keep their addresses in it.</summary>
+    public RunningNodes Use(ScenarioReading reading)
+    {
+        (Experiment, Digest, Addresses) =
+            (reading.Experiment!, ScenarioDigest.Of(reading.ResolvedYaml), new AddressBook(reading.Experiment!));
+        return this;
     }
 
     /// <summary>The data folder of a node.</summary>

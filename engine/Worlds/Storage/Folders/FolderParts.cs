@@ -14,23 +14,30 @@ namespace Aurigraph.Storage.Folders;
 public readonly partial record struct FolderParts(
     (long Segment, long Offset) LogEnd, bool HasState, bool HasProtocol, long ArchiveEnd, bool HasSettings)
 {
+    /// <summary>The <see cref="LedgerSettings.Application"/> that those settings last named; null if that is not known. No data reveals
+    /// it, so it must outlast the loss of their file.</summary>
+    internal string? Application { get; init; }
+
     /// <summary>The value in the identity file.</summary>
     internal string ToText() => string.Create(CultureInfo.InvariantCulture,
         $"log={LogEnd.Segment}:{LogEnd.Offset}{(HasState ? " state" : "")}{(HasProtocol ? " protocol" : "")} archive={ArchiveEnd}")
-        + (HasSettings ? " settings" : "");
+        + (HasSettings ? " settings" : "") + (Application is null ? "" : $" application={Application}");
 
     /// <summary>Reads the value in an identity file. Earlier releases wrote none.</summary>
     internal static FolderParts Parse(string? text) => Value().Match(text ?? "") is { Success: true, Groups: var found }
         ? new FolderParts(
             (Number(found["segment"]), Number(found["offset"])), found["state"].Success, found["protocol"].Success,
             Number(found["archive"]), found["settings"].Success)
+        {
+            Application = found["application"] is { Success: true } named ? named.Value : null,
+        }
         : default;
 
     private static long Number(Group digits) => long.Parse(digits.ValueSpan, CultureInfo.InvariantCulture);
 
     [GeneratedRegex(
         @"\Alog=(?<segment>[0-9]{1,18}):(?<offset>[0-9]{1,18})(?<state> state)?(?<protocol> protocol)? archive=(?<archive>[0-9]{1,18})"
-        + "(?<settings> settings)?",
+        + "(?<settings> settings)?(?: application=(?<application>.*))?",
         RegexOptions.CultureInvariant, Timeout.Infinite)]
     private static partial Regex Value();
 }

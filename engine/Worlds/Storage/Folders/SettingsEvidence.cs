@@ -1,7 +1,6 @@
 using Aurigraph.Consensus;
 using Aurigraph.Experiment;
 using Aurigraph.Node.Ledger;
-using Aurigraph.Node.Transactions;
 using Aurigraph.Ordering.Batches;
 using Aurigraph.Storage.Logs;
 using Aurigraph.Storage.Records;
@@ -18,11 +17,17 @@ namespace Aurigraph.Storage.Folders;
 /// <param name="engine">The engine that the node is to run with.</param>
 internal sealed class SettingsEvidence(StorePath path, LedgerSettings wanted, StateEngine engine)
 {
-    private bool? _mayHaveCalls;
+    private readonly BatchEvidence _batches = new(wanted);
+    private int? _promised;
 
     private StorePath LogFolder => path.Child(StorageProvider.LogFolder);
 
-    private bool MayHaveCalls => _mayHaveCalls ??= VersionsFile.Read(path)?.Promised >= PeerVersions.WithCalls;
+    /// <summary>The protocol version that the folder has promised; 0 if it does not say.</summary>
+    private int Promised => _promised ??= VersionsFile.Read(path)?.Promised ?? 0;
+
+    /// <summary>Whether the network is known to take no calls yet. A folder that has agreed on nothing may have been repaired, and may
+    /// have kept an archive with calls.</summary>
+    private bool PrecedesCalls => Promised is > PeerVersions.Oldest and < PeerVersions.WithCalls;
 
     /// <summary>Checks all settings, for a folder that has recorded none.</summary>
     /// <exception cref="DataFolderException">The data contradicts one.</exception>
@@ -30,8 +35,8 @@ internal sealed class SettingsEvidence(StorePath path, LedgerSettings wanted, St
     {
         LogContents? log = Undamaged(ReadLog);
         StoredState?[] states = [StateOf(StateEngine.RocksDb), StateOf(StateEngine.LevelDb)];
-        if (!MayHaveCalls && (states.Any(state => state is not null) || log?.Entries.Any(entry => entry.Reference is not null) == true))
-            StoredSettings.RequireApplication(path, stored: "", wanted.Application);
+        RequireApplication(
+            hasBatches: Array.Exists(states, s => s is { HasBatches: true }) || log?.Entries.Any(e => e.Reference is not null) == true);
         if (log is not null)
         {
             RequireProtocol(log);
@@ -82,14 +87,25 @@ internal sealed class SettingsEvidence(StorePath path, LedgerSettings wanted, St
     private ArchivedBatches ReadArchive()
     {
         StorePath folder = path.Child(StorageProvider.ArchiveFolder);
-        var batches = new ArchivedBatches(batch => RequireSize(batch, log: null));
+        var batches = new ArchivedBatches((batch, body) => RequireSize(batch, folder, body));
         var present = SegmentNumbers.In(folder);
         SegmentNumbers left = SegmentFolder.Read(folder, present, known: present, batches, []).Numbers;
         while (batches.Last is null && (left = left.Within(0, left.Last - 1)).Last > 0)
             SegmentFolder.ReadSegment(folder, left, left.Last, batches, []);
-        if (batches.Last is { } last)
-            RequireSignature(Read(folder, last));
+        if (batches.Last is var (last, address))
+            RequireSignature(last, Read(folder, address));
         return batches;
+    }
+
+    /// <summary>The user's own application has only calls, so batches from before calls belong to the built-in one.</summary>
+    private void RequireApplication(bool hasBatches)
+    {
+        StorePath identity = path.Child(DataFolder.IdentityFile);
+        FolderParts parts = identity.IsFile ? NodeIdentity.Parse(identity.ReadText(DataFolder.NoteBytesMax), identity).Parts : default;
+        bool hasLostVersions = parts.HasProtocol && Promised == 0;
+        bool isFromBeforeCalls = hasBatches && Promised < PeerVersions.WithCalls && !hasLostVersions;
+        if ((parts.Application ?? (isFromBeforeCalls ? "" : null)) is { } stored)
+            StoredSettings.RequireApplication(path, stored, wanted.Application);
     }
 
     private void RequireProtocol(LogContents log)
@@ -114,52 +130,34 @@ internal sealed class SettingsEvidence(StorePath path, LedgerSettings wanted, St
 
     /// <summary>Checks the batches of a log against the settings.</summary>
     /// <param name="log">The log.</param>
-    /// <param name="checksAccounts">Whether only the transfers tell anything of the number of accounts. The endpoints admit none with an
-    /// account that does not exist.</param>
+    /// <param name="checksAccounts">Whether only the transactions tell anything of the number of accounts.</param>
     private void RequireBodies(LogContents log, bool checksAccounts)
     {
         BatchReference[] batches = [.. log.Entries.Select(e => e.Reference).OfType<BatchReference>()];
         foreach (BatchReference batch in batches)
-            RequireSize(batch, log);
+            RequireSize(batch, LogFolder, log.Find(batch.Id)?.Address);
         StoredBody[] bodies = [.. batches.Select(b => log.Find(b.Id)).OfType<StoredBody>().Where(b => b.Address.Length > 0)];
         if (bodies.Length > 0)
-            RequireSignature(Read(LogFolder, bodies[^1].Address));
+            RequireSignature(bodies[^1].Reference, Read(LogFolder, bodies[^1].Address));
         if (!checksAccounts)
             return;
         foreach (StoredBody body in bodies)
-            RequireAccounts(Read(LogFolder, body.Address));
+            RefuseIf(_batches.AgainstAccounts(Read(LogFolder, body.Address)));
     }
 
     /// <summary>Calls have their own sizes, so only its body can show that a batch with some is wrong.</summary>
-    private bool FitsWithCalls(BatchReference batch, LogContents? log) => MayHaveCalls
-        && (log?.Find(batch.Id) is not { Address.Length: > 0 } body
-            || new TransactionRanges(Read(LogFolder, body.Address), (int)wanted.TransactionBytes).Measure() == (batch.Count, batch.Bytes));
-
-    private void RequireSize(BatchReference batch, LogContents? log)
+    private void RequireSize(BatchReference batch, StorePath folder, ContentAddress? body)
     {
-        if (batch.Bytes != batch.Count * wanted.TransactionBytes && !FitsWithCalls(batch, log))
-            throw Refusal($"the stored transactions have {batch.Bytes / batch.Count} bytes each, but `workload.transactionSize: "
-                + $"{wanted.TransactionSize}B` and `crypto.scheme: {wanted.Scheme}` make {wanted.TransactionBytes}");
+        if (_batches.HasSizeOfTransfers(batch))
+            return;
+        if (body is { Length: > 0 } address)
+            RefuseIf(_batches.AgainstSize(batch, Read(folder, address)));
+        else if (PrecedesCalls)
+            throw Refusal(_batches.OtherSize(batch));
     }
 
-    private void RequireSignature(byte[] body)
-    {
-        if (new TransactionRanges(body, (int)wanted.TransactionBytes).Measure().Bytes != body.Length)
-            throw Refusal($"the stored transactions do not have the size of `workload.transactionSize: {wanted.TransactionSize}B`");
-        if (wanted.IsSigned is { } isSigned && !isSigned(body.AsMemory(0, Call.LengthOfFirst(body, (int)wanted.TransactionBytes))))
-            throw Refusal($"the stored transactions were not signed with `crypto.scheme: {wanted.Scheme}` and `seed: {wanted.Seed}`");
-    }
-
-    private void RequireAccounts(byte[] body)
-    {
-        foreach (Range range in new TransactionRanges(body, (int)wanted.TransactionBytes))
-        {
-            var transfer = Transfer.Read(body.AsSpan(range));
-            long highest = Math.Max(transfer.From, transfer.To);
-            if (highest >= wanted.Accounts.Count)
-                throw OtherAccounts($"the log has a transfer of account {highest}");
-        }
-    }
+    private void RequireSignature(BatchReference batch, byte[] body) =>
+        RefuseIf(_batches.AgainstSize(batch, body) ?? _batches.AgainstSignature(body));
 
     /// <summary>Reads how far the store of an engine has got, and checks its accounts. Null if it has no checkpoint.</summary>
     private StoredState? StateOf(StateEngine of)
@@ -169,7 +167,7 @@ internal sealed class SettingsEvidence(StorePath path, LedgerSettings wanted, St
             return null;
         return Undamaged(() => folder.Machine.InspectDatabase(folder, of, database =>
             DatabaseStateStore.Recover(database, folder) is { } state
-                ? new StoredState(state.Applied, RequireAccounts(database, folder))
+                ? new StoredState(state.Applied, RequireAccounts(database, folder), state.Marks.Count > 0)
                 : null));
     }
 
@@ -188,29 +186,33 @@ internal sealed class SettingsEvidence(StorePath path, LedgerSettings wanted, St
             count = atLeast % AccountBook.PageSize == 0 ? null : atLeast;
         }
         if (count is { } known ? known != wanted.Accounts.Count : atLeast > wanted.Accounts.Count)
-            throw OtherAccounts($"the stored balances belong to {(count is null ? "at least " : "")}{count ?? atLeast} accounts");
+            throw Refusal(
+                _batches.OtherAccounts($"the stored balances belong to {(count is null ? "at least " : "")}{count ?? atLeast} accounts"));
         return count is not null;
     }
 
-    private DataFolderException OtherAccounts(string found) =>
-        Refusal($"{found}, but the scenario has `workload.accounts.count: {wanted.Accounts.Count}`");
+    private void RefuseIf(string? contradiction)
+    {
+        if (contradiction is not null)
+            throw Refusal(contradiction);
+    }
 
     private DataFolderException Refusal(string what) => StoredSettings.Refusal(path, what);
 
-    private sealed record StoredState(LogIndex Applied, bool NamesAccounts);
+    private sealed record StoredState(LogIndex Applied, bool NamesAccounts, bool HasBatches);
 
     /// <summary>Shows each batch of an archive to a check, and keeps none: an archive may be larger than memory.</summary>
-    private sealed class ArchivedBatches(Action<BatchReference> check) : IRecordVisitor
+    private sealed class ArchivedBatches(Action<BatchReference, ContentAddress?> check) : IRecordVisitor
     {
-        public ContentAddress? Last { get; private set; }
+        public (BatchReference Batch, ContentAddress Body)? Last { get; private set; }
 
         public void Visit(RecordKind kind, long segment, ReadOnlySpan<byte> payload, ReadOnlySpan<ContentAddress> contents)
         {
             if (kind != RecordKind.Archived || new RecordReader(payload).Entry(out bool hasBody).Payload is not BatchPayload batch)
                 return;
-            check(batch.Reference);
+            check(batch.Reference, hasBody ? contents[0] : null);
             if (hasBody && contents[0].Length > 0)
-                Last = contents[0];
+                Last = (batch.Reference, contents[0]);
         }
     }
 }
