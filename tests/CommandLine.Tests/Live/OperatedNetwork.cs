@@ -55,11 +55,20 @@ internal sealed class OperatedNetwork : IAsyncDisposable
         NodeId[] nodes = [.. plain.Experiment.Deployment.AllNodes];
         foreach (NodeId node in nodes.Where(n => !_ports.ContainsKey(n)))
             Move(node);
-        string addresses = string.Join(", ", nodes.Select(n => $"{{ node: {n}, at: \"127.0.0.1:{_ports[n]}\" }}"));
+        string addresses = AddressesOf(nodes);
         _files[file] =
             ScenarioReader.ReadText(scenario, file, [.. overrides, $"live.addresses=[{addresses}]", $"live.secret={_folder[Secret]}"]);
         File.WriteAllText(_folder[file], _files[file].ResolvedYaml);
         return plain.Experiment.Deployment.Containers;
+    }
+
+    /// <summary>Writes a scenario without the defaults of this build, whose keys an earlier release may not know.</summary>
+    public IReadOnlyList<Container> WriteForAnyRelease(string file, string scenario)
+    {
+        IReadOnlyList<Container> containers = Write(file, scenario);
+        string addresses = AddressesOf(containers.SelectMany(c => c.Nodes));
+        File.WriteAllText(_folder[file], $"{scenario}\nlive: {{ addresses: [{addresses}], secret: '{_folder[Secret]}' }}\n");
+        return containers;
     }
 
     /// <summary>Starts the process of a container.</summary>
@@ -222,6 +231,9 @@ internal sealed class OperatedNetwork : IAsyncDisposable
         _client.Dispose();
         _folder.Dispose();
     }
+
+    private string AddressesOf(IEnumerable<NodeId> nodes) =>
+        string.Join(", ", nodes.Select(n => $"{{ node: {n}, at: \"127.0.0.1:{_ports[n]}\" }}"));
 
     private List<ulong> NoncesIn(NodeId validator)
     {

@@ -31,30 +31,59 @@ public sealed class UpgradeTests(ITestOutputHelper output)
         workload: { accounts: { count: 1K, skew: none }, stages: [ { rate: 300/s, for: rest } ] }
         """;
 
+    private const string Mix = "[{name: swap, share: 90%, size: 100B, cpu: 50us, reads: 2}, {name: document, share: 10%, size: 2KB}]";
+    private const string Snappy = "network: { compression: { codec: snappy, above: 1B }, messageBatching: { maxDelay: 2ms } }";
+
     private static readonly int Previous = ProtocolVersions.Newest - 1;
-    private static readonly string[] Held = ["--set", $"live.protocolVersion={Previous}"];
+    private static readonly string[] Held = HeldAt(Previous);
+    private static readonly string? OldProgram =
+        Environment.GetEnvironmentVariable("AURIGRAPH_OLD_PROGRAM") is { Length: > 0 } file ? file : null;
 
     [Fact]
-    public async Task An_upgrade_from_the_previous_release_loses_nothing_can_be_taken_back_and_ends_with_a_mix()
+    [Trait("Suite", "promises")]
+    public async Task A_network_of_the_previous_release_is_upgraded_node_by_node_under_transfers_and_calls()
     {
-        string? old = Environment.GetEnvironmentVariable("AURIGRAPH_OLD_PROGRAM") is { Length: > 0 } file ? file : null;
-        output.WriteLine($"The upgrade starts from {old ?? "this build: AURIGRAPH_OLD_PROGRAM is not set"}.");
         await using var network = new OperatedNetwork(6);
-        IReadOnlyList<Container> all = network.Write("a.yaml", WithCostsOfRelease(WithArchive(Scenario)));
+        IReadOnlyList<Container> all = await StartPreviousReleaseAsync(network);
+
         foreach (Container container in all)
-            network.Start(container, "a.yaml", old, Held);
+            await network.RestartAsync([container], "mix.yaml");
+        await UntilVersionAsync(network, all, ProtocolVersions.Newest);
+        await network.ServesAsync("all nodes are upgraded");
+
+        output.WriteLine(await network.AuditAsync(all));
+        foreach (Container container in all.DistinctBy(c => c.Role))
+            (await network.VerifyAsync(container.Nodes[0], "mix.yaml")).Exits(ExitCode.Done);
+    }
+
+    [Fact]
+    public async Task An_upgrade_that_holds_the_protocol_version_can_be_taken_back()
+    {
+        await using var network = new OperatedNetwork(6);
+        IReadOnlyList<Container> all = await StartPreviousReleaseAsync(network);
+        string[] held = HeldAt((int)(await network.ProtocolAsync(NodeId.Validator(1)))!["stateVersion"]!);
+
+        foreach (Container container in all)
+            await network.RestartAsync([container], "mix.yaml", null, held);
+        await network.ServesAsync("all nodes are upgraded");
+        foreach (Container container in all.DistinctBy(c => c.Role))
+            await network.RestartAsync([container], "mix.yaml", OldProgram, held);
+        await network.ServesAsync("a node of each role is back on the previous release");
+
+        output.WriteLine(await network.AuditAsync(all));
+    }
+
+    [Fact]
+    public async Task A_network_from_before_calls_takes_compression_at_once_and_a_mix_after_its_upgrade()
+    {
+        await using var network = new OperatedNetwork(6);
+        IReadOnlyList<Container> all = network.WriteForAnyRelease("a.yaml", WithCostsOfRelease(WithArchive(Scenario)));
+        foreach (Container container in all)
+            network.Start(container, "a.yaml", OldProgram, HeldAt(ProtocolVersions.WithCalls - 1));
         await network.UntilReadyAsync(all);
         await network.LoadAsync("a.yaml", all);
 
-        foreach (Container container in all)
-            await network.RestartAsync([container], "a.yaml", null, Held);
-        await network.ServesAsync("all nodes are upgraded");
-
-        foreach (Container container in all.DistinctBy(c => c.Role))
-            await network.RestartAsync([container], "a.yaml", old, Held);
-        await network.ServesAsync("a node of each role is back on the previous release");
-        network.Write("mix.yaml", WithCostsOfRelease(WithArchive(Scenario)), "node.applyParallelism=2",
-            "workload.mix=[{name: swap, share: 90%, size: 100B, cpu: 50us, reads: 2}, {name: document, share: 10%, size: 2KB}]");
+        network.Write("mix.yaml", WithCallsAndSnappy(), "node.applyParallelism=2");
         ConnectionException early = await Assert.ThrowsAsync<ConnectionException>(() => network.LoadAsync("mix.yaml", all));
         Assert.Equal(RefusalKind.Version, early.Kind);
         foreach (Container container in all)
@@ -86,11 +115,7 @@ public sealed class UpgradeTests(ITestOutputHelper output)
             Assert.Equal(Previous, (int?)(await network.ProtocolAsync(container.Nodes[0]))?["stateVersion"]);
 
         await network.RestartAsync([all[^1]], "a.yaml");
-        foreach (NodeId node in all.Select(c => c.Nodes[0]))
-        {
-            await network.UntilAsync(async () => (int?)(await network.ProtocolAsync(node))?["stateVersion"] == ProtocolVersions.Newest,
-                $"{node} uses the newest version");
-        }
+        await UntilVersionAsync(network, all, ProtocolVersions.Newest);
         await network.ServesAsync("all nodes are upgraded");
         output.WriteLine(await network.AuditAsync(all));
 
@@ -130,6 +155,35 @@ public sealed class UpgradeTests(ITestOutputHelper output)
         await network.ServesAsync("two of the three founders are down");
         output.WriteLine(await network.AuditAsync([.. large.Skip(2)]));
     }
+
+    /// <summary>Starts a network on mix.yaml, at the newest version of that release, with one load of transfers and one of calls.</summary>
+    private async Task<IReadOnlyList<Container>> StartPreviousReleaseAsync(OperatedNetwork network)
+    {
+        output.WriteLine($"The upgrade starts from {OldProgram ?? "this build: AURIGRAPH_OLD_PROGRAM is not set"}.");
+        IReadOnlyList<Container> all = network.WriteForAnyRelease("mix.yaml", WithCallsAndSnappy());
+        network.Write("transfers.yaml", WithArchive(Scenario));
+        foreach (Container container in all)
+            network.Start(container, "mix.yaml", OldProgram);
+        await network.UntilReadyAsync(all);
+        await UntilVersionAsync(network, all, (int)(await network.ProtocolAsync(NodeId.Validator(1)))!["newest"]!);
+        await network.LoadAsync("transfers.yaml", all);
+        await network.LoadAsync("mix.yaml", all);
+        return all;
+    }
+
+    private static async Task UntilVersionAsync(OperatedNetwork network, IEnumerable<Container> containers, int version)
+    {
+        foreach (NodeId node in containers.SelectMany(c => c.Nodes))
+        {
+            await network.UntilAsync(
+                async () => (int?)(await network.ProtocolAsync(node))?["stateVersion"] == version, $"{node} uses version {version}");
+        }
+    }
+
+    private static string[] HeldAt(int version) => ["--set", $"live.protocolVersion={version}"];
+
+    private static string WithCallsAndSnappy() =>
+        WithCostsOfRelease(WithArchive(Scenario).Replace("workload: {", $"{Snappy}\nworkload: {{ mix: {Mix},", StringComparison.Ordinal));
 
     private static string WithArchive(string scenario) =>
         scenario.Replace("consensus:", "    - { role: slim, cores: 2, memory: 1GB }\nconsensus:", StringComparison.Ordinal);

@@ -52,5 +52,5 @@ internal static class RawSocket
         }
     }
 
-    private static SocketTransport Over(Socket socket) => new(socket);
+    public static SocketTransport Over(Socket socket) => new(socket);
 }
