@@ -121,7 +121,9 @@ public sealed class NodeStorage : IAsyncDisposable
         _foundProtocol || _agreement is { HasWrittenVersions: true },
         _archive.Extent.LastIndex, _foundSettings || _agreement is { HasWrittenSettings: true })
     {
-        Application = _agreement is { HasWrittenSettings: true } ? _settings.Ledger?.Application : Identity.Parts.Application,
+        Application = _agreement is { HasWrittenSettings: true } && _settings.Ledger is { } ledger
+            ? ledger.Application + ledger.Schedule.Encode()
+            : Identity.Parts.Application,
     };
 
     private void Touch()

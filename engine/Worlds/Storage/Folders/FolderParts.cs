@@ -14,7 +14,7 @@ namespace Aurigraph.Storage.Folders;
 public readonly partial record struct FolderParts(
     (long Segment, long Offset) LogEnd, bool HasState, bool HasProtocol, long ArchiveEnd, bool HasSettings)
 {
-    /// <summary>The <see cref="LedgerSettings.Application"/> that those settings last named; null if that is not known. No data reveals
+    /// <summary>The application and its schedule, as those settings last had them; null if that is not known. No data reveals
     /// it, so it must outlast the loss of their file.</summary>
     internal string? Application { get; init; }
 

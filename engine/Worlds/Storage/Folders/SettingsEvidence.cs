@@ -30,13 +30,15 @@ internal sealed class SettingsEvidence(StorePath path, LedgerSettings wanted, St
     private bool PrecedesCalls => Promised is > PeerVersions.Oldest and < PeerVersions.WithCalls;
 
     /// <summary>Checks all settings, for a folder that has recorded none.</summary>
+    /// <param name="executes">Whether the node executes the entries that it applies.</param>
     /// <exception cref="DataFolderException">The data contradicts one.</exception>
-    public void RequireMatch()
+    public void RequireMatch(bool executes)
     {
         LogContents? log = Undamaged(ReadLog);
         StoredState?[] states = [StateOf(StateEngine.RocksDb), StateOf(StateEngine.LevelDb)];
-        RequireApplication(
-            hasBatches: Array.Exists(states, s => s is { HasBatches: true }) || log?.Entries.Any(e => e.Reference is not null) == true);
+        bool hasBatches = Array.Exists(states, s => s is { HasBatches: true }) || log?.Entries.Any(e => e.Reference is not null) == true;
+        if (KnownApplication(hasBatches) is { } application)
+            ApplicationChange.Require(path, application, wanted, executes);
         if (log is not null)
         {
             RequireProtocol(log);
@@ -97,15 +99,15 @@ internal sealed class SettingsEvidence(StorePath path, LedgerSettings wanted, St
         return batches;
     }
 
-    /// <summary>The user's own application has only calls, so batches from before calls belong to the built-in one.</summary>
-    private void RequireApplication(bool hasBatches)
+    /// <summary>The application of the folder; null if nothing tells. The user's own has only calls, so batches from before calls
+    /// belong to the built-in one.</summary>
+    private string? KnownApplication(bool hasBatches)
     {
         StorePath identity = path.Child(DataFolder.IdentityFile);
         FolderParts parts = identity.IsFile ? NodeIdentity.Parse(identity.ReadText(DataFolder.NoteBytesMax), identity).Parts : default;
         bool hasLostVersions = parts.HasProtocol && Promised == 0;
         bool isFromBeforeCalls = hasBatches && Promised < PeerVersions.WithCalls && !hasLostVersions;
-        if ((parts.Application ?? (isFromBeforeCalls ? "" : null)) is { } stored)
-            StoredSettings.RequireApplication(path, stored, wanted.Application);
+        return parts.Application ?? (isFromBeforeCalls ? "" : null);
     }
 
     private void RequireProtocol(LogContents log)

@@ -53,7 +53,7 @@ public static class StoredSettings
             return;
         if (Read(path.Child(FileName)) is not { } recorded)
         {
-            new SettingsEvidence(path, ledger, settings.Engine).RequireMatch();
+            new SettingsEvidence(path, ledger, settings.Engine).RequireMatch(executes: settings.Node.Role != NodeRole.Slim);
             return;
         }
         recorded.Remove(ApplicationKey, out string? application);
