@@ -53,6 +53,9 @@ public sealed class Catalog
     /// <summary>The text of the file at a path within the catalog; null if there is none.</summary>
     internal string? FindFile(string path) => _files.Contains(path) ? _read(path) : null;
 
+    /// <summary>This catalog with another text in one of its files.</summary>
+    internal Catalog With(string path, string text) => new(_files, file => file == path ? text : _read(file));
+
     private static Catalog FromResources(Assembly assembly)
     {
         Dictionary<string, string> resources = [];

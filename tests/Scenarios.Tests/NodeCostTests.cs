@@ -32,6 +32,8 @@ public class NodeCostTests
     [Theory]
     [InlineData("costs=reference", null)]
     [InlineData("costs=free", null)]
+    [InlineData("costs=reference-0.4.0", null)]
+    [InlineData("costs=reference-0.3.0", "costs.other-release")]
     [InlineData("costs={ messageConstant: 5us }", null)]
     [InlineData("costs={ kernel: { lookup: 8ns }, messageConstant: 5us }", "costs.incomplete")]
     [InlineData("costs={ version: 0.0.1-old }", "costs.other-release")]

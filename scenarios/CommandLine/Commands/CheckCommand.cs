@@ -114,14 +114,16 @@ internal static class CheckCommand
             return null;
         }
         var now = Golden.Of(run, scenario.Reading.ResolvedYaml, scenario.Experiment.Application);
-        IReadOnlyList<string> differences = GoldenComparison.Differences(recorded.Golden, now, tolerance);
-        int answer = result.Safety.Violations.Count > 0 ? ExitCode.Violation : differences.Count > 0 ? ExitCode.Failed : ExitCode.Done;
+        bool passes = GoldenComparison.Passes(recorded.Golden, now, tolerance);
+        int answer = result.Safety.Violations.Count > 0 ? ExitCode.Violation : passes ? ExitCode.Done : ExitCode.Failed;
         history.Add("check", result, scenario, answer);
-        if (differences.Count == 0)
+        if (passes)
         {
             string same = tolerance is null ? $"same trace {now.TraceHash}" : $"figures within {tolerance * 100:0.####} %";
             return new CheckedRun(scenario.File, now.TraceHash, [], CheckReport.Of(scenario.File, scenario.Experiment, same), answer);
         }
+        var earlier = EarlierTableRun.Of(recorded, new ProgressDisplay(), cancellation);
+        IReadOnlyList<string> differences = GoldenComparison.Differences(recorded.Golden, now, tolerance, earlier);
         IReadOnlyList<string> divergence = tolerance is null ? DivergenceSearch.Find(recorded, now, cancellation) : [];
         Report report = CheckReport.Of(scenario.File, scenario.Experiment, $"differs from {recorded.Path}", differences.Concat(divergence));
         return new CheckedRun(scenario.File, now.TraceHash, differences, report, answer);

@@ -1,5 +1,6 @@
 using Aurigraph.Experiment;
 using Aurigraph.Scenarios.Building;
+using Aurigraph.Scenarios.Costs;
 using Aurigraph.Scenarios.Keys;
 using Aurigraph.Scenarios.Shapes;
 using Aurigraph.Units;
@@ -23,7 +24,8 @@ internal static class CostAdvice
             + $"memory. {(experiment.Costs.Node.IsStated ? "They come from its base, which is another machine" : "Without them, "
             + "finality and CPU time are far too low")}. {Remedy}");
         string? version = experiment.Costs.Release;
-        warnings.When(version is not null && version != ProgramRelease.Version, "costs.other-release",
+        warnings.When(version is not null && !ReferenceTables.ReleasesWithSameCosts.Contains(version, StringComparer.Ordinal),
+            "costs.other-release",
             $"The cost table {name} was measured with the node of release {version}, and this is {ProgramRelease.Version}. {Remedy}");
         Clients(experiment, table, warnings);
         warnings.When(!experiment.Costs.Node.IsStated && (experiment.StartsCold || experiment.Workload.ClientHost is not null),

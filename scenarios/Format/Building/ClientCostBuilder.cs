@@ -31,7 +31,8 @@ internal static class ClientCostBuilder
         Key[] missing = [.. used.Select(KeyOf).Where(key => !table.Has(key))];
         if (missing.Length == 0 || !CostKeys.OfNode.Any(table.Has) || readReference() is not { } reference)
             return;
-        foreach (Key key in missing)
+        // The table of an earlier release lacks the protocols that came later.
+        foreach (Key key in missing.Where(reference.Has))
             table.Set(key, AsGuess(reference.Value(key)), null);
     }
 
@@ -42,6 +43,6 @@ internal static class ClientCostBuilder
     {
         Stated<double> time => new Stated<double>(time.Value, BorrowedUncertainty, Borrowed),
         Stated<ByteCount> size => new Stated<ByteCount>(size.Value, BorrowedUncertainty, Borrowed),
-        _ => throw new InvalidOperationException("The reference table lacks a cost of clients."),
+        _ => throw new InvalidOperationException("A cost of clients is neither a time nor a size."),
     };
 }

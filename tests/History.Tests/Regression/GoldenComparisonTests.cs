@@ -54,6 +54,13 @@ public class GoldenComparisonTests
     }
 
     [Fact]
+    public void A_tolerance_leaves_out_the_work_of_the_simulator()
+    {
+        Assert.Empty(GoldenComparison.Differences(With("wall.events", 100), With("wall.events", 200), 0));
+        Assert.Single(GoldenComparison.Differences(With("wall.events", 100), With("wall.events", 200), null));
+    }
+
+    [Fact]
     public void A_missing_figure_is_reported()
     {
         Golden now = Stored with { Figures = new Dictionary<string, double?> { ["finality.p95"] = 100, ["elections"] = 0 } };
@@ -111,25 +118,25 @@ public class GoldenComparisonTests
     [Theory]
     [InlineData(null)]
     [InlineData(0.02)]
-    public void Another_version_is_reported_first_with_the_changelog_and_the_keys_that_it_resolves_differently(double? tolerance)
+    public void Another_version_follows_the_figures_with_the_changelog_and_the_keys_that_it_resolves_differently(double? tolerance)
     {
         string[] scenario = ["seed: 43", .. Stored.Scenario.Skip(1)];
         Golden now = With("elections", 2) with { Version = "2.0.0", Commit = "22222222", Scenario = scenario };
 
         Assert.Equal(
             [
-                "recorded by version 1.0.0, this is version 2.0.0 (22222222)",
-                "a release can change the model and the reference costs: read \"Changed results\" in CHANGELOG.md",
-                "key seed: was 42, is 43",
                 "figure elections: was 0, is 2",
+                "recorded by version 1.0.0, this is version 2.0.0 (22222222)",
+                "a release can change the model and the defaults: read \"Changed results\" in CHANGELOG.md",
+                "key seed: was 42, is 43",
             ],
             GoldenComparison.Differences(Stored, now, tolerance));
     }
 
     [Fact]
-    public void Another_commit_is_reported_first_when_something_differs() =>
+    public void Another_commit_is_reported_when_something_differs() =>
         Assert.Equal("recorded by commit 11111111, this is commit 22222222",
-            GoldenComparison.Differences(Stored with { Commit = "11111111" }, With("elections", 2) with { Commit = "22222222" }, null)[0]);
+            GoldenComparison.Differences(Stored with { Commit = "11111111" }, With("elections", 2) with { Commit = "22222222" }, null)[1]);
 
     private static Golden With(string name, double? value) =>
         Stored with { Figures = new Dictionary<string, double?>(Stored.Figures) { [name] = value } };

@@ -36,6 +36,8 @@ public class NamedCostsTests
     [InlineData("costs={ verifySignature: { ed25519: 1us } }")]
     [InlineData("costs=unknown-disk")]
     [InlineData("costs=free")]
+    [InlineData("costs=reference-0.2.0")]
+    [InlineData("costs=reference-0.4.0")]
     [InlineData("workload.client.protocol=http")]
     public void The_lines_of_a_golden_file_resolve_to_the_recorded_scenario(string setting)
     {
@@ -53,9 +55,25 @@ public class NamedCostsTests
 
         Assert.Empty(GoldenComparison.Differences(stored, Of("seed=1"), null));
         IReadOnlyList<string> differences = GoldenComparison.Differences(stored, Of(OwnCost), null);
-        Assert.StartsWith("reference cost table: was 2020-01-01 00000000, is ", differences[0], StringComparison.Ordinal);
+        Assert.EndsWith("does not have the recorded one (2020-01-01 00000000)", differences[0], StringComparison.Ordinal);
         Assert.Contains("key costs.wakeUp: was as in the reference table, is 99us", differences);
     }
+
+    [Fact]
+    public void The_reference_table_is_kept_under_a_name_that_can_be_pinned() =>
+        Assert.Contains(ReferenceCostLines.Kept, table => table.Fingerprint == ReferenceCostLines.Current.Fingerprint);
+
+    [Fact]
+    public void A_kept_table_has_the_fingerprint_that_its_release_wrote_into_golden_files() =>
+        Assert.Equal("2026-12-31 e8725e9b", ReferenceCostLines.Kept.Single(table => table.Name == "reference-0.4.0").Fingerprint);
+
+    [Theory]
+    [InlineData("cbf01661", "reference-0.1.0-cbf01661")]
+    [InlineData("5d65203d", "reference-0.1.0")]
+    [InlineData("32976a76", "reference-0.2.0")]
+    [InlineData("83907880", "reference-0.3.0")]
+    public void The_table_of_a_golden_file_of_an_earlier_release_is_recognised(string commit, string table) => Assert.Equal(
+        table, ReferenceCostLines.Of(GoldenFile.Read(RepositoryFolder.PathOf($"tests/Releases/{commit}/small.golden.json")))?.Name);
 
     private static Golden Of(string setting) =>
         Golden.Of(SmallRun.Run, ScenarioReader.Read("quickstart", [setting]).ResolvedYaml) with { TraceHash = setting };

@@ -12,7 +12,8 @@ public sealed class ReferenceTableTests
     private static readonly CostTableContent Reference = CostTableFile.Reference;
 
     [Fact]
-    public void The_table_describes_the_node_of_this_release() => Assert.Equal(ProgramRelease.Version, Reference.Version);
+    public void The_table_describes_the_node_of_this_release() => Assert.All([ProgramRelease.Version, Reference.Version!],
+        release => Assert.Contains(release, ReferenceTables.ReleasesWithSameCosts, StringComparer.Ordinal));
 
     [Fact]
     public void Every_fitted_cost_of_the_node_comes_from_the_one_calibration_that_was_validated()

@@ -1,5 +1,6 @@
 using Aurigraph.Runs;
 using Aurigraph.Scenarios;
+using Aurigraph.Scenarios.Costs;
 using Aurigraph.Simulation;
 using Aurigraph.Units;
 
@@ -29,7 +30,8 @@ public static class DivergenceSearch
     private static IReadOnlyList<string>? Recorded(RecordedScenario recorded, int block, CancellationToken cancellation)
     {
         GoldenBlock expected = recorded.Golden.Blocks[block];
-        ScenarioReading reading = ScenarioReader.ReadText(string.Join('\n', recorded.Golden.Scenario), recorded.Path);
+        Catalog? catalog = ReferenceCostLines.Of(recorded.Golden) is { } table ? ReferenceTables.CatalogWith(table.Name) : null;
+        ScenarioReading reading = ScenarioReader.ReadText(string.Join('\n', recorded.Golden.Scenario), recorded.Path, catalog: catalog);
         if (!reading.IsValid)
             return null;
         SimulationOutcome outcome = Simulator.Capture(reading.Experiment, block, new VirtualTime(expected.At), cancellation);

@@ -15,6 +15,9 @@ public sealed record Golden
     /// <summary>The format whose scenario has all costs. It is still read.</summary>
     internal const string FirstSchema = "aurigraph.sim/golden/1";
 
+    /// <summary>The figure that counts the simulator's own work, and says nothing about the network.</summary>
+    internal const string EventsFigure = "wall.events";
+
     /// <summary>Name and version of the format of this file.</summary>
     public required string Schema { get; init; }
 
@@ -60,9 +63,9 @@ public sealed record Golden
     /// <summary>The record as a file holds it, which names the reference cost table instead of copying it.</summary>
     internal Golden Shortened()
     {
-        string[] own = [.. ReferenceCostLines.RemoveFrom(Scenario)];
+        string[] own = [.. ReferenceCostLines.Current.RemoveFrom(Scenario)];
         return own.Length == Scenario.Count ? this
-            : this with { Schema = CurrentSchema, Scenario = own, ReferenceCosts = ReferenceCostLines.TableName };
+            : this with { Schema = CurrentSchema, Scenario = own, ReferenceCosts = ReferenceCostLines.Current.Fingerprint };
     }
 
     private static SortedDictionary<string, double?> KeyFigures(RunResult result) => new(StringComparer.Ordinal)
@@ -87,7 +90,7 @@ public sealed record Golden
         ["container.egressUtilisation.max"] = result.Containers.Max(c => c.EgressUtilisation),
         ["container.diskUtilisation.max"] = result.Containers.Max(c => c.DiskUtilisation),
         ["container.memoryPeak.max"] = result.Containers.Max(c => c.MemoryPeak),
-        ["wall.events"] = result.Wall.Events,
+        [EventsFigure] = result.Wall.Events,
         ["wall.virtualSeconds"] = result.Wall.VirtualSeconds,
     };
 }

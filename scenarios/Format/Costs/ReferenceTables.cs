@@ -1,0 +1,27 @@
+namespace Aurigraph.Scenarios.Costs;
+
+/// <summary>The reference cost tables of all releases. Each stays in the catalog under the release that introduced it.</summary>
+public static class ReferenceTables
+{
+    /// <summary>The name of the table that scenarios use by default.</summary>
+    public const string Default = "reference";
+
+    /// <summary>The names that a scenario can pin, such as <c>reference-0.3.0</c>. One of these tables equals the default.</summary>
+    public static IEnumerable<string> Kept =>
+        Catalog.BuiltIn.Parts("costs").Where(name => name.StartsWith($"{Default}-", StringComparison.Ordinal));
+
+    /// <summary>This release, and the earlier ones whose cost tables still apply. That is judged from the changes to the node, and not
+    /// measured. A release that changes the work for a transaction starts the list again.</summary>
+    internal static IReadOnlyList<string> ReleasesWithSameCosts { get; } = ["0.4.0", "0.5.0"];
+
+    /// <summary>The built-in catalog with another default table, which is then also the base of other tables.</summary>
+    /// <param name="name">One of <see cref="Kept"/>, or <see cref="Default"/>.</param>
+    /// <exception cref="ArgumentException">The catalog has no such table.</exception>
+    public static Catalog CatalogWith(string name)
+    {
+        string text = Catalog.BuiltIn.Find("costs", name) ?? throw new ArgumentException($"There is no table {name}.", nameof(name));
+        IEnumerable<string> renamed =
+            text.Split('\n').Select(line => line.StartsWith("name:", StringComparison.Ordinal) ? $"name: {Default}" : line);
+        return Catalog.BuiltIn.With($"costs/{Default}.yaml", string.Join('\n', renamed));
+    }
+}
