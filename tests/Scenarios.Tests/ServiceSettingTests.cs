@@ -33,6 +33,7 @@ public sealed class ServiceSettingTests
     [InlineData("live.grpcPort", "ports 7599 to 7600, but 7600 belongs to validator-1", "live.grpcPort=7599")]
     [InlineData("live.grpcPort", "9002 belongs to business-1", "live.grpcPort=9002",
         "live.addresses=[ { node: business-1, at: 10.0.0.2:9000 } ]")]
+    [InlineData("live.maxStreamAge", "could pay twice", "live.maxStreamAge=10min")]
     public void A_setting_that_cannot_work_is_an_error_at_its_key(string key, string text, params string[] changes)
     {
         string error = Assert.Single(ScenarioReader.ReadText(Scenario, "services.yaml", changes).Errors).ToString();
@@ -48,6 +49,16 @@ public sealed class ServiceSettingTests
     [InlineData("live.grpcPort=9000", "live.addresses=[ { node: validator-1, at: 10.0.0.2:9000 } ]")]
     public void Ports_beside_those_of_the_nodes_or_on_another_machine_are_valid(params string[] changes) =>
         Assert.Empty(ScenarioReader.ReadText(Scenario, "services.yaml", changes).Errors);
+
+    [Fact]
+    public void Streams_have_a_greatest_age_only_if_the_scenario_sets_one()
+    {
+        static Duration? AgeWith(params string[] changes) =>
+            ScenarioReader.ReadText(Scenario, "services.yaml", ["storage.nonces=ordered", .. changes]).Experiment!.Live.StreamAgeMax;
+
+        Assert.Null(AgeWith("live.grpcPort=9000"));
+        Assert.Equal(Duration.FromSeconds(600), AgeWith("live.maxStreamAge=10min"));
+    }
 
     [Fact]
     public void The_first_slim_node_that_receives_bodies_exports()

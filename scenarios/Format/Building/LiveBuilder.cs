@@ -29,6 +29,7 @@ internal static class LiveBuilder
             Secret = live.GetOr(LiveKeys.Secret, null),
             Token = live.GetOr(LiveKeys.Token, null),
             ProtocolVersion = live.TryGet(LiveKeys.ProtocolVersion, out int version) ? version : null,
+            StreamAgeMax = live.TryGet(LiveKeys.MaxStreamAge, out Duration age) ? age : null,
             Services = Services(live),
         };
     }

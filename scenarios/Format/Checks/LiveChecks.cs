@@ -6,7 +6,7 @@ using Aurigraph.Units;
 
 namespace Aurigraph.Scenarios.Checks;
 
-/// <summary>Checks the slowdown, the nodes and the ports in <c>live</c>.</summary>
+/// <summary>Checks the slowdown, the age of streams, the nodes and the ports in <c>live</c>.</summary>
 internal static class LiveChecks
 {
     private const int LastPort = 65_535;
@@ -18,6 +18,7 @@ internal static class LiveChecks
         if (!root.TryGet(ScenarioKeys.Live, out KeyValues? live))
             return;
         RunTime(root, live, context);
+        StreamAge(root, live, context);
         ServiceSettingChecks.Run(root, live, deployment, context);
         NodeId[] nodes = [.. deployment.AllNodes];
         if (live.TryGet(LiveKeys.BasePort, out int first) && first + (nodes.Length * LiveSettings.PortsPerNode) - 1 > LastPort)
@@ -41,6 +42,15 @@ internal static class LiveChecks
                 context.Errors.Add(item.Value.At(LiveKeys.At), item.Value.PathOf(LiveKeys.At),
                     $"the port must be from 1 to {LastPort - More}, because the node also uses the next {More}");
         }
+    }
+
+    private static void StreamAge(KeyValues root, KeyValues live, ReadContext context)
+    {
+        if (live.Has(LiveKeys.MaxStreamAge) && root.TryGet(ScenarioKeys.Storage, out KeyValues? storage)
+            && storage.GetOr(NodeKeys.Nonces, NonceRule.Any) != NonceRule.Ordered)
+            context.Errors.Add(live.At(LiveKeys.MaxStreamAge), live.PathOf(LiveKeys.MaxStreamAge),
+                "a client whose stream ends sends its open transfers again, and could pay twice; "
+                + "remove this key, or give a new network `storage.nonces: ordered`");
     }
 
     private static void RunTime(KeyValues root, KeyValues live, ReadContext context)

@@ -1,5 +1,6 @@
 using Aurigraph.Experiment;
 using Aurigraph.Scenarios.Shapes;
+using Aurigraph.Units;
 
 namespace Aurigraph.Scenarios.Keys;
 
@@ -45,6 +46,10 @@ internal static class LiveKeys
         "Newest protocol version that a node speaks. While one node is held at a version, its network uses nothing newer, so that an " +
         "upgrade can be taken back.") { DefaultNote = "none: the newest of the release" };
 
+    public static readonly Key<Duration> MaxStreamAge = new("maxStreamAge", Quantities.Time.Positive(),
+        "A node ends each call of `SubmitBatches` between half this age and this age, so that a gateway can spread the streams evenly. " +
+        "It needs ordered nonces, and clients that open a new stream.") { DefaultNote = "none: a healthy stream never ends" };
+
     // These two have no fixed default, so that a resolved scenario holds them only if they are set.
     public static readonly Key<bool> EmulateNetwork = new("emulateNetwork", new SwitchShape(),
         "Whether the connections of a live run get the latency, bandwidth and loss of `network`.") { DefaultNote = "`false`" };
@@ -56,10 +61,11 @@ internal static class LiveKeys
     public static readonly IReadOnlyList<Key> OfConnections = [Cluster, Listen, BasePort, Addresses, Tls, Secret, Token];
 
     public static readonly GroupShape Group = new("the live group", Cluster, Listen, BasePort, CoreShare, EmulateNetwork, Slowdown,
-        Addresses, Tls, Secret, Token, ProtocolVersion, ServiceKeys.Postgres, ServiceKeys.Redis, ServiceKeys.Jaeger, ServiceKeys.GrpcPort)
+        Addresses, Tls, Secret, Token, ProtocolVersion, ServiceKeys.Postgres, ServiceKeys.Redis, ServiceKeys.Jaeger, ServiceKeys.GrpcPort,
+        MaxStreamAge)
     {
         // Written defaults would fix the ports of a resolved scenario that leaves them open.
-        Applies = (live, _) => !(live.Has(EmulateNetwork) || live.Has(Slowdown) || live.Has(ProtocolVersion)
+        Applies = (live, _) => !(live.Has(EmulateNetwork) || live.Has(Slowdown) || live.Has(ProtocolVersion) || live.Has(MaxStreamAge)
             || ServiceKeys.All.Any(live.IsWritten)) || OfConnections.Any(live.IsWritten),
     };
 }

@@ -44,7 +44,7 @@ public sealed class BatchAnswersTests
         TransferResult[] results = [.. Enumerable.Range(0, Count).Select(i => new TransferResult((TransferOutcome)(1 + (i % 2))))];
         stalled.Expect(0, 0, Count).OnExecuted(0, Count, results, new LogIndex(1));
 
-        Assert.Null(memory.TryOpenStream(1));
+        Assert.False(memory.TryOpenStream(1));
         Assert.Equal(1_000, memory.DisplacedTransactions);
         Assert.False(other.UntilTakenAsync(CancellationToken.None).AsTask().IsCompleted);
         StalledClient client = new();

@@ -62,9 +62,10 @@ public sealed class SingleSubmissionsTests
     [Fact]
     public void Streams_take_their_memory_from_the_room_of_transactions()
     {
-        using (_entrance.Calls.TryOpenStream(500))
-            Assert.Equal(8_500, _entrance.Reserve(10_000));
+        Assert.True(_entrance.Calls.TryOpenStream(500));
+        Assert.Equal(8_500, _entrance.Reserve(10_000));
 
+        Assert.True(_entrance.Calls.TryResizeStream(-500));
         Assert.Equal(1_500, _entrance.Reserve(10_000));
     }
 

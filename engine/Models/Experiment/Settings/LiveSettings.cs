@@ -53,6 +53,9 @@ public sealed record LiveSettings
     /// release.</summary>
     public int? ProtocolVersion { get; init; }
 
+    /// <summary>The age by which a node ends a call of <c>SubmitBatches</c>; positive, or null for never.</summary>
+    public Duration? StreamAgeMax { get; init; }
+
     /// <summary>The programs beside the nodes that they use.</summary>
     public LiveServices Services { get; init; } = LiveServices.None;
 

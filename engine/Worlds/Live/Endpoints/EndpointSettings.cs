@@ -57,9 +57,9 @@ public sealed record EndpointSettings
     /// <summary>Time after which a connection without requests is closed.</summary>
     public TimeSpan KeepAliveTimeout { get; init; } = TimeSpan.FromSeconds(60);
 
-    /// <summary>Behind a gateway and with ordered nonces, a stream of batches ends after a random time between half of this and all of
-    /// it.</summary>
-    public TimeSpan StreamAgeMax { get; init; } = TimeSpan.FromMinutes(10);
+    /// <summary>With ordered nonces, a stream of batches ends after a random time between half of this and all of it; null for
+    /// never.</summary>
+    public TimeSpan? StreamAgeMax { get; init; }
 
     /// <summary>Time limit for another node to report its status.</summary>
     public TimeSpan PeerTimeout { get; init; } = TimeSpan.FromMilliseconds(500);

@@ -13,14 +13,17 @@ namespace Aurigraph.Live.Grpc;
 
 /// <summary>The results of one stream of batches, on their way to the client. The node's loop adds them and never waits. The queue is
 /// bounded all the same: no transfer is taken while it is long, and an open transfer adds at most two results. Thread-safe.</summary>
-/// <param name="memory">Counts the results that wait beyond those that every stream has room for.</param>
+/// <param name="memory">Counts the results that wait.</param>
 internal sealed class BatchAnswers(CallMemory memory) : IDisposable
 {
     /// <summary>So many results fit into a message of the size that the node itself accepts, even if all are refusals.</summary>
     private const int PerMessage = 200;
 
-    /// <summary>The bytes of waiting results that <see cref="CallMemory.BatchStreamBytes"/> includes.</summary>
+    /// <summary>A stream takes no transfers while more bytes of results wait.</summary>
     private const int WaitingBytesMax = 64_000;
+
+    /// <summary>A result in a message, as an object and in the server's buffer; an estimate.</summary>
+    private const int WrittenResultBytes = 150;
 
     private readonly Channel<News> _waiting = Channel.CreateUnbounded<News>();
     private readonly Channel<bool> _written = Channel.CreateBounded<bool>(1);
@@ -93,16 +96,19 @@ internal sealed class BatchAnswers(CallMemory memory) : IDisposable
         Close();
         lock (_gate)
         {
-            memory.Add(-Math.Max(0, _waitingBytes - WaitingBytesMax));
+            memory.Add(-_waitingBytes);
             _isDisposed = true;
         }
         while (_waiting.Reader.TryRead(out _))
             _hasDropped = true;
     }
 
-    private static async Task WriteAsync(IServerStreamWriter<BatchResults> client, BatchResults message)
+    private async Task WriteAsync(IServerStreamWriter<BatchResults> client, BatchResults message)
     {
+        int bytes = message.Results.Count * WrittenResultBytes;
+        Count(bytes);
         await client.WriteAsync(message).ConfigureAwait(false);
+        Count(-bytes);
         message.Results.Clear();
     }
 
@@ -119,8 +125,8 @@ internal sealed class BatchAnswers(CallMemory memory) : IDisposable
         {
             if (_isDisposed)
                 return;
-            long before = Math.Max(WaitingBytesMax, _waitingBytes);
-            memory.Add(Math.Max(WaitingBytesMax, Interlocked.Add(ref _waitingBytes, bytes)) - before);
+            Interlocked.Add(ref _waitingBytes, bytes);
+            memory.Add(bytes);
         }
     }
 

@@ -9,6 +9,7 @@ using Aurigraph.Node.Batches;
 using Aurigraph.Node.Ports;
 using Aurigraph.Node.Transactions;
 using Aurigraph.V11;
+using Google.Protobuf;
 using Grpc.Core;
 using Microsoft.AspNetCore.Http;
 using Refusal = Aurigraph.Live.Endpoints.Replies.Refusal;
@@ -22,6 +23,8 @@ namespace Aurigraph.Live.Grpc;
 /// <param name="answers">Takes the results.</param>
 internal sealed class BatchCall(EndpointContext node, ClientStream<Batch> batches, BatchAnswers answers)
 {
+    private const int IdleStartsMax = 512;
+
     private static readonly TimeSpan Recheck = TimeSpan.FromMilliseconds(2);
 
     /// <summary>How long a node that stops waits for open transactions. Its port waits longer for the call.</summary>
@@ -77,24 +80,32 @@ internal sealed class BatchCall(EndpointContext node, ClientStream<Batch> batche
     {
         for (ulong number = 0; await NextAsync(number).ConfigureAwait(false) is { } batch; number++)
         {
-            int count = Open(batch);
-            if (_starts[^1] < batch.Transactions.Length)
-            {
-                // The client may assume another size. Even the whole transfers would then be read from the wrong bytes.
-                answers.Refuse(number, 0, count + 1, Wrong($"the batch has {batch.Transactions.Length} bytes",
-                    $"a multiple of {Size}: {_identity.TransactionSize} of each transfer, {_identity.SignatureSize} of its signature"
-                    + (_identity.Calls.Kinds > 0 ? "; a call has the length that it states" : "")));
-                continue;
-            }
-            for (int first = 0; first < count;)
-                first += await TakeAsync(batch, number, first).ConfigureAwait(false);
+            await TakeAllAsync(batch, number).ConfigureAwait(false);
+            // The library keeps the message until the next one arrives, and an idle stream is not charged for it.
+            batch.Transactions = batch.Due = ByteString.Empty;
+            _starts.Clear();
+            _starts.Capacity = Math.Min(_starts.Capacity, IdleStartsMax);
         }
+    }
+
+    private async ValueTask TakeAllAsync(Batch batch, ulong number)
+    {
+        int count = Open(batch);
+        if (_starts[^1] < batch.Transactions.Length)
+        {
+            // The client may assume another size. Even the whole transfers would then be read from the wrong bytes.
+            answers.Refuse(number, 0, count + 1, Wrong($"the batch has {batch.Transactions.Length} bytes",
+                $"a multiple of {Size}: {_identity.TransactionSize} of each transfer, {_identity.SignatureSize} of its signature"
+                + (_identity.Calls.Kinds > 0 ? "; a call has the length that it states" : "")));
+            return;
+        }
+        for (int first = 0; first < count;)
+            first += await TakeAsync(batch, number, first).ConfigureAwait(false);
     }
 
     /// <summary>Finds the whole transactions of the next batch, and returns their number.</summary>
     private int Open(Batch batch)
     {
-        _starts.Clear();
         _starts.Add(0);
         foreach (Range range in new TransactionRanges(batch.Transactions.Span, Size))
             _starts.Add(range.End.Value);

@@ -15,15 +15,16 @@ internal sealed class ClientStream<T> : IDisposable
 {
     private readonly EndpointContext _node;
     private readonly IAsyncStreamReader<T> _requests;
+    private readonly StreamMemory _memory;
     private readonly HttpContext _http;
     private readonly CancellationTokenSource _silence;
     private readonly CancellationTokenSource _ends;
     private StreamAge? _age;
     private bool _hasRead;
 
-    public ClientStream(EndpointContext node, IAsyncStreamReader<T> requests, ServerCallContext call)
+    public ClientStream(EndpointContext node, IAsyncStreamReader<T> requests, StreamMemory memory, ServerCallContext call)
     {
-        (_node, _requests, _http) = (node, requests, call.GetHttpContext());
+        (_node, _requests, _memory, _http) = (node, requests, memory, call.GetHttpContext());
         _silence = new CancellationTokenSource(Timeout.InfiniteTimeSpan, node.Settings.Clock);
         _ends = CancellationTokenSource.CreateLinkedTokenSource(_silence.Token, call.CancellationToken, node.Closing);
         // The client of any other stream must ask this node what became of its transactions, so it has to stay.
@@ -38,7 +39,8 @@ internal sealed class ClientStream<T> : IDisposable
     public Task EndAsync() => _ends.CancelAsync();
 
     /// <summary>Returns the next request; null after the last. A silent stream must end: it takes the place of a call.</summary>
-    /// <exception cref="RequestRefusedException">The client is silent, its message cannot be read, or the stream is old.</exception>
+    /// <exception cref="RequestRefusedException">The client is silent, its message cannot be read or does not fit into memory, or the
+    /// stream is old.</exception>
     public async ValueTask<T?> ReadAsync()
     {
         if (_hasRead)
@@ -48,7 +50,12 @@ internal sealed class ClientStream<T> : IDisposable
         _silence.CancelAfter(patience);
         try
         {
+            Ends.ThrowIfCancellationRequested();
+            if (!await _memory.TryAdmitNextAsync(Ends).ConfigureAwait(false))
+                throw NoMemory();
             bool hasNext = await _requests.MoveNext(Ends).ConfigureAwait(false);
+            if (hasNext)
+                _memory.BeginWork();
             _silence.CancelAfter(Timeout.InfiniteTimeSpan);
             _node.Gate.NoteActivity(_http);
             // The load driver sends nothing again and stays with its node, so its stream may last for ever.
@@ -79,5 +86,14 @@ internal sealed class ClientStream<T> : IDisposable
     {
         _ends.Dispose();
         _silence.Dispose();
+    }
+
+    private RequestRefusedException NoMemory()
+    {
+        _node.Refusals.Add(RefusalKind.TooMany);
+        return new RequestRefusedException(new Refusal(StatusCodes.Status429TooManyRequests,
+            "the node has no memory for this message, and has taken neither it nor later ones",
+            "send them on a new stream later or to another node, keep fewer streams busy, or give the node more `memory`",
+            Reason: "overloaded"));
     }
 }

@@ -14,24 +14,24 @@ internal sealed class StreamAge
     private readonly long _began;
     private readonly TimeSpan _limit;
 
-    private StreamAge(HttpContext http, EndpointSettings settings)
+    private StreamAge(HttpContext http, TimeProvider clock, TimeSpan greatest)
     {
-        (_http, _clock, _began) = (http, settings.Clock, settings.Clock.GetTimestamp());
+        (_http, _clock, _began) = (http, clock, clock.GetTimestamp());
         // Streams that began together must not all end together.
-        _limit = settings.StreamAgeMax * ((1 + Random.Shared.NextDouble()) / 2);
+        _limit = greatest * ((1 + Random.Shared.NextDouble()) / 2);
     }
 
     /// <summary>Whether the stream was ended because of its age.</summary>
     public bool HasEnded { get; private set; }
 
     /// <summary>Starts to count the age of a stream, and makes it a feature of the request.</summary>
-    /// <returns>Null if the stream may last for ever: there is no gateway, a client that sends again could pay twice, or the client is
+    /// <returns>Null if the stream may last for ever: no age is set, a client that sends again could pay twice, or the client is
     /// the load driver of a live run, which stays with its node.</returns>
     public static StreamAge? Begin(EndpointContext node, HttpContext http)
     {
-        if (!node.HasGateway || !node.View.Identity.OrdersNonces || node.Settings.TrustsDueTimes)
+        if (node.Settings.StreamAgeMax is not { } greatest || !node.View.Identity.OrdersNonces || node.Settings.TrustsDueTimes)
             return null;
-        var age = new StreamAge(http, node.Settings);
+        var age = new StreamAge(http, node.Settings.Clock, greatest);
         http.Features.Set(age);
         return age;
     }

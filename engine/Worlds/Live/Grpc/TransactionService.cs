@@ -16,11 +16,6 @@ namespace Aurigraph.Live.Grpc;
 /// <param name="node">What the endpoints of the node share.</param>
 internal sealed class TransactionService(EndpointContext node) : V11.Transactions.TransactionsBase
 {
-    /// <summary>Transactions of one stream that may be unanswered or pending. Fewer than the 1,000 that every node remembers.</summary>
-    public const int Window = 500;
-
-    private static readonly TimeSpan WindowCheck = TimeSpan.FromMilliseconds(5);
-
     private readonly CallMemory _memory = node.View.Entrance?.Calls ?? CallMemory.Unlimited();
 
     /// <inheritdoc/>
@@ -54,32 +49,20 @@ internal sealed class TransactionService(EndpointContext node) : V11.Transaction
         AnswerAsync(context, async () =>
         {
             node.Intake.RequirePermission(context.GetHttpContext());
-            using IDisposable room = _memory.TryOpenStream(CallMemory.SingleStreamBytes) ?? throw NoMemory();
-            using ClientStream<SubmitRequest> requests = new(node, requestStream, context);
+            await using StreamMemory room = RoomFor(context);
+            using ClientStream<SubmitRequest> requests = new(node, requestStream, room, context);
+            await using SubmitWindow window = new(node, _memory, requests, responseStream);
             StreamRefusals order = new(node.View.Identity.OrdersNonces, node.Settings);
-            Queue<Task<SubmitResult>> window = new();
-            Task answered = Task.CompletedTask;
-            try
+            while (await requests.ReadAsync().ConfigureAwait(false) is { } request)
             {
-                while (await requests.ReadAsync().ConfigureAwait(false) is { } request)
-                {
-                    Task<SubmitResult> deciding = Decide(request, order, context, out bool overtakes);
-                    Task<SubmitResult> result = WriteInTurnAsync(answered, deciding, responseStream, requests);
-                    window.Enqueue(result);
-                    answered = result;
-                    // A node without room refuses at once. The stream then waits with its next request, not with this result.
-                    if (!overtakes && deciding.IsCompletedSuccessfully && (await deciding.ConfigureAwait(false)).Refused is { } refused)
-                        await node.Intake.SlowDownAsync(refused.Reason, requests.Ends).ConfigureAwait(false);
-                    if (window.Count < Window || (await window.Dequeue().ConfigureAwait(false)).Admitted is not { } oldest)
-                        continue;
-                    while (node.Intake.IsPending(oldest.Id))
-                        await Task.Delay(WindowCheck, node.Settings.Clock, requests.Ends).ConfigureAwait(false);
-                }
-            }
-            finally
-            {
-                // All that was read is answered. If that has failed, it is also why reading ended.
-                await answered.ConfigureAwait(false);
+                Task<SubmitResult> deciding = Decide(request, order, context, out bool overtakes);
+                // The library keeps the message until the next one arrives, and an idle stream is not charged for it.
+                request.ClearTransaction();
+                window.Add(deciding);
+                // A node without room refuses at once. The stream then waits with its next request, not with this result.
+                if (!overtakes && deciding.IsCompletedSuccessfully && (await deciding.ConfigureAwait(false)).Refused is { } refused)
+                    await node.Intake.SlowDownAsync(refused.Reason, requests.Ends).ConfigureAwait(false);
+                await window.UntilRoomAsync().ConfigureAwait(false);
             }
             return true;
         });
@@ -90,34 +73,19 @@ internal sealed class TransactionService(EndpointContext node) : V11.Transaction
         AnswerAsync(context, async () =>
         {
             node.Intake.RequirePermission(context.GetHttpContext());
-            using IDisposable room = _memory.TryOpenStream(CallMemory.BatchStreamBytes) ?? throw NoMemory();
+            await using StreamMemory room = RoomFor(context);
             // The client learns that its token is good, and whether it may send a transfer twice.
             await context.WriteResponseHeadersAsync([new(GrpcMessages.NoncesHeader, node.View.Identity.NonceRule)]).ConfigureAwait(false);
-            using ClientStream<Batch> batches = new(node, requestStream, context);
+            using ClientStream<Batch> batches = new(node, requestStream, room, context);
             using BatchAnswers answers = new(_memory);
             await new BatchCall(node, batches, answers).RunAsync(responseStream, context.CancellationToken).ConfigureAwait(false);
             return true;
         });
 
-    /// <summary>Writes a result after the one before it. A failure ends the stream, and passes to all later results.</summary>
-    private static async Task<SubmitResult> WriteInTurnAsync(
-        Task before, Task<SubmitResult> deciding, IServerStreamWriter<SubmitResult> results, ClientStream<SubmitRequest> requests)
-    {
-        try
-        {
-            await before.ConfigureAwait(false);
-            SubmitResult result = await deciding.ConfigureAwait(false);
-            await results.WriteAsync(result, CancellationToken.None).ConfigureAwait(false);
-            return result;
-        }
-        catch
-        {
-            await requests.EndAsync().ConfigureAwait(false);
-            throw;
-        }
-    }
-
     private static Task<SubmitResult> Refused(Refusal refusal) => Task.FromResult(new SubmitResult { Refused = GrpcMessages.Of(refusal) });
+
+    private StreamMemory RoomFor(ServerCallContext stream) =>
+        StreamMemory.TryOpen(_memory, stream.GetHttpContext().Request.BodyReader, node.Settings) ?? throw NoMemory();
 
     private RequestRefusedException NoMemory()
     {

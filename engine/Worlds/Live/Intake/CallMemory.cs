@@ -12,9 +12,6 @@ public sealed class CallMemory(long limit, long transactions)
     /// HTTP/2, a message of results, and the first results that wait.</summary>
     public const int BatchStreamBytes = 300_000;
 
-    /// <summary>The same for <c>SubmitStream</c>, whose 500 results take about 1,000 bytes each.</summary>
-    public const int SingleStreamBytes = 600_000;
-
     /// <summary>What a call of <c>Submit</c> holds beside the copies of its transaction.</summary>
     private const int CallBytes = 8_000;
 
@@ -22,13 +19,16 @@ public sealed class CallMemory(long limit, long transactions)
 
     private long _held;
 
+    /// <summary>The part of <see cref="_held"/> that streams hold for themselves and for their requests.</summary>
+    private long _ofRequests;
+
     /// <summary>Whether waiting results have taken more than there is. Streams must then hold back.</summary>
     public bool IsOverdrawn => Interlocked.Read(ref _held) > limit;
 
     /// <summary>How many fewer transactions the node may hold because of its calls.</summary>
     public long DisplacedTransactions => (long)(transactions * Math.Min(1, (double)Interlocked.Read(ref _held) / limit));
 
-    /// <summary>How many calls of <c>SubmitBatches</c> fit at a time.</summary>
+    /// <summary>How many calls of <c>SubmitBatches</c> fit at a time, however busy they are.</summary>
     public long BatchStreamsMax => limit / BatchStreamBytes;
 
     /// <summary>The memory for the calls of a node with a budget.</summary>
@@ -37,22 +37,37 @@ public sealed class CallMemory(long limit, long transactions)
     /// <summary>Memory that refuses nothing.</summary>
     public static CallMemory Unlimited() => new(long.MaxValue / 2, transactions: 0);
 
-    /// <summary>Takes the memory of a stream until the result is disposed of; null if it does not fit.</summary>
-    public IDisposable? TryOpenStream(int bytes) => TryTake(bytes, limit);
+    /// <summary>Takes the bytes of a new stream, which gives them back with <see cref="TryResizeStream"/>; false if they do not
+    /// fit.</summary>
+    public bool TryOpenStream(long bytes) => Interlocked.Read(ref _held) + bytes <= limit && TryResizeStream(bytes);
 
-    /// <summary>The same for a call with one transaction of a size in bytes. Such calls are short, and may exceed the limit by a
-    /// quarter, so that streams cannot lock them out.</summary>
-    public IDisposable? TryOpenCall(int size) => TryTake(CallBytes + (TransactionCopies * size), limit + (limit / 4));
+    /// <summary>Takes more bytes for the requests of a stream, or gives some back if the number is negative; false if they do not fit.
+    /// Waiting results are no obstacle, because a client that does not read its results must not end the streams of others.</summary>
+    public bool TryResizeStream(long bytes)
+    {
+        if (!TryAdd(ref _ofRequests, bytes, limit))
+            return false;
+        Add(bytes);
+        return true;
+    }
+
+    /// <summary>Takes the memory of a call with one transaction of a size in bytes, until the result is disposed of; null if it does not
+    /// fit. Such calls are short, and may exceed the limit by a quarter, so that streams cannot lock them out.</summary>
+    public IDisposable? TryOpenCall(int size)
+    {
+        long bytes = CallBytes + (TransactionCopies * size);
+        return TryAdd(ref _held, bytes, limit + (limit / 4)) ? new Taken(this, bytes) : null;
+    }
 
     /// <summary>Counts bytes that cannot be refused, or gives them back if the number is negative.</summary>
     public void Add(long bytes) => Interlocked.Add(ref _held, bytes);
 
-    private Taken? TryTake(long bytes, long most)
+    private static bool TryAdd(ref long sum, long bytes, long most)
     {
-        if (Interlocked.Add(ref _held, bytes) <= most)
-            return new Taken(this, bytes);
-        Add(-bytes);
-        return null;
+        if (Interlocked.Add(ref sum, bytes) <= most || bytes <= 0)
+            return true;
+        Interlocked.Add(ref sum, -bytes);
+        return false;
     }
 
     private sealed class Taken(CallMemory memory, long bytes) : IDisposable

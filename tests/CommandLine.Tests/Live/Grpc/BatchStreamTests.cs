@@ -1,7 +1,6 @@
-using System.Net.Http;
 using System.Threading.Channels;
-using Aurigraph.Experiment;
 using Aurigraph.Live.Endpoints;
+using Aurigraph.Live.Grpc;
 using Aurigraph.Live.Intake;
 using Aurigraph.Live.Nodes;
 using Aurigraph.Live.Tests.Endpoints;
@@ -75,7 +74,7 @@ public sealed class BatchStreamTests : IAsyncLifetime, IDisposable
     [Fact]
     public async Task An_old_stream_ends_after_the_results_of_what_it_took_and_its_client_can_open_a_new_one()
     {
-        using Call call = await OpenAsync(new EndpointSettings { StreamAgeMax = TimeSpan.Zero }, ordersNonces: true, hasGateway: true);
+        using Call call = await OpenAsync(new EndpointSettings { StreamAgeMax = TimeSpan.Zero }, ordersNonces: true);
         await SendAllAsync(call, Of(1), Of(2));
         await FinishNextAsync(TransferOutcome.Applied);
 
@@ -95,10 +94,10 @@ public sealed class BatchStreamTests : IAsyncLifetime, IDisposable
     [InlineData(false, true, false)]
     [InlineData(true, false, false)]
     [InlineData(true, true, true)]
-    public async Task A_stream_never_gets_too_old_where_sending_again_can_pay_twice_without_a_gateway_or_for_a_load_driver(
-        bool ordersNonces, bool hasGateway, bool isDriver)
+    public async Task A_stream_never_gets_too_old_where_sending_again_can_pay_twice_without_a_set_age_or_for_a_load_driver(
+        bool ordersNonces, bool hasAge, bool isDriver)
     {
-        using Call call = await OpenAsync(new EndpointSettings { StreamAgeMax = TimeSpan.Zero }, ordersNonces, hasGateway: hasGateway);
+        using Call call = await OpenAsync(new EndpointSettings { StreamAgeMax = hasAge ? TimeSpan.Zero : null }, ordersNonces);
         Batch first = Of(1);
         if (isDriver)
             first.Due = Google.Protobuf.ByteString.CopyFrom(new byte[sizeof(long)]);
@@ -135,7 +134,7 @@ public sealed class BatchStreamTests : IAsyncLifetime, IDisposable
     [Fact]
     public async Task With_ordered_nonces_nothing_overtakes_a_refused_transfer_until_it_comes_again()
     {
-        using Call call = await OpenAsync(new EndpointSettings { SubmissionTimeout = TimeSpan.Zero }, ordersNonces: true, hasGateway: true);
+        using Call call = await OpenAsync(new EndpointSettings { SubmissionTimeout = TimeSpan.Zero }, ordersNonces: true);
         await call.RequestStream.WriteAsync(Of(1, 1, 1, 1));
         Assert.True(await call.ResponseStream.MoveNext());
         Assert.Contains("in their order", call.ResponseStream.Current.Results.Single().Refused.Expected, StringComparison.Ordinal);
@@ -168,7 +167,7 @@ public sealed class BatchStreamTests : IAsyncLifetime, IDisposable
     [Fact]
     public async Task A_stream_beyond_the_memory_is_refused_while_single_calls_and_the_other_streams_go_on()
     {
-        using Call first = await OpenAsync(memory: new CallMemory(CallMemory.BatchStreamBytes, transactions: 0));
+        using Call first = await OpenAsync(memory: new CallMemory((2 * StreamMemory.IdleBytes) - 1, transactions: 0));
         await first.ResponseHeadersAsync;
 
         using Call second = _client!.Calls.SubmitBatches(deadline: GrpcClient.Deadline);
@@ -182,6 +181,50 @@ public sealed class BatchStreamTests : IAsyncLifetime, IDisposable
         using Call third = _client.Calls.SubmitBatches(deadline: GrpcClient.Deadline);
         await SendAllAsync(third);
         Assert.Equal(["OK"], await ReadAllAsync(third));
+    }
+
+    [Fact]
+    public async Task Nearly_idle_streams_of_both_kinds_fit_where_only_seven_busy_ones_would_even_after_a_large_batch()
+    {
+        using Call first = await OpenAsync(memory: new CallMemory(7 * CallMemory.BatchStreamBytes, transactions: 0));
+        List<IDisposable> open = [];
+        for (ulong i = 0; i < 49; i++)
+        {
+            Call batches = _client!.Calls.SubmitBatches(deadline: GrpcClient.Deadline);
+            AsyncDuplexStreamingCall<SubmitRequest, SubmitResult> singles = _client.Calls.SubmitStream(deadline: GrpcClient.Deadline);
+            open.AddRange([batches, singles]);
+
+            await batches.RequestStream.WriteAsync(Of([.. Enumerable.Repeat(NoAccount, 1_500)]));
+            await singles.RequestStream.WriteAsync(GrpcClient.Transfer(i));
+
+            Assert.True(await batches.ResponseStream.MoveNext() && await singles.ResponseStream.MoveNext());
+            Assert.Equal("0:0+1500 an account is out of range", TextOf(batches.ResponseStream.Current.Results.Single()));
+            Assert.Equal(i, singles.ResponseStream.Current.Admitted.Nonce);
+        }
+        open.ForEach(call => call.Dispose());
+    }
+
+    [Theory]
+    [InlineData(1)]
+    [InlineData(4)] // More than the node has room for, so the stream waits while the next batches arrive.
+    public async Task Batches_beyond_the_memory_are_discarded_and_the_stream_ends_after_the_results_of_what_it_took(int taken)
+    {
+        CallMemory memory = new(2 * StreamMemory.IdleBytes, transactions: 0);
+        using Call call = await OpenAsync(memory: memory);
+        await call.RequestStream.WriteAsync(Of(new long[taken]));
+        await _submitted.Reader.WaitToReadAsync().AsTask().WaitAsync(Patience);
+
+        // Several windows of HTTP/2, so this returns only if the node discards them.
+        await SendAllAsync(call, [.. Enumerable.Repeat(Of(new long[1_500]), 5)]);
+        for (int finished = 0; finished < taken; finished += 3)
+            await FinishNextAsync();
+
+        List<string> results = await ReadAllAsync(call);
+        Assert.Contains("1:0+0 the node has no memory for this message, and has taken neither it nor later ones", results,
+            StringComparer.Ordinal);
+        Assert.Contains($"0:{taken - 1}+1 final", results, StringComparer.Ordinal);
+        Assert.Equal(("ResourceExhausted", 0), (results[^1], _submitted.Reader.Count));
+        Assert.True(memory.TryOpenStream(2 * StreamMemory.IdleBytes), "The stream has not given all of its memory back.");
     }
 
     [Fact]
@@ -267,7 +310,7 @@ public sealed class BatchStreamTests : IAsyncLifetime, IDisposable
     }
 
     private async Task<Call> OpenAsync(
-        EndpointSettings? settings = null, bool ordersNonces = false, CallMemory? memory = null, bool hasGateway = false)
+        EndpointSettings? settings = null, bool ordersNonces = false, CallMemory? memory = null)
     {
         NodeEntrance entrance = new(Self, _gate, group => _submitted.Writer.TryWrite(group), () => true)
         {
@@ -278,11 +321,6 @@ public sealed class BatchStreamTests : IAsyncLifetime, IDisposable
         view.Identity = view.Identity with { OrdersNonces = ordersNonces };
         settings ??= new EndpointSettings { SubmissionTimeout = Patience };
         _node = await NodeEndpoints.StartAsync(view, settings with { GrpcPort = 0, HeaderTimeout = Patience, CloseTimeout = Patience });
-        if (hasGateway)
-        {
-            using HttpClient gateway = new() { DefaultRequestHeaders = { { ClientTraffic.GatewayHeader, "1" } } };
-            (await gateway.GetAsync(new Uri(_node.Address, "/q/health/ready"))).Dispose();
-        }
         _client = new GrpcClient(_node.GrpcPort!.Value);
         return _client.Calls.SubmitBatches(deadline: GrpcClient.Deadline);
     }
