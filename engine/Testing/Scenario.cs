@@ -1,4 +1,5 @@
 using System.ComponentModel;
+using System.Globalization;
 using System.Runtime.InteropServices;
 using Aurigraph.Applications;
 using Aurigraph.Measurement;
@@ -48,7 +49,7 @@ public sealed class Scenario : IXunitSerializable
     /// <param name="cancellation">Cancels the run.</param>
     /// <exception cref="XunitException">The scenario has errors. The message lists them all.</exception>
     /// <exception cref="OperationCanceledException">The run was cancelled.</exception>
-    public ScenarioRun Run(CancellationToken cancellation = default) => Simulate(null, cancellation);
+    public ScenarioRun Run(CancellationToken cancellation = default) => SimulateAsOnNodes(null, cancellation);
 
     /// <summary>Simulates a scenario that selects your own application. Nodes execute the application's code, and its invariant is
     /// checked, only with <c>simulation.detail: full</c>. Parallel tests may use different objects with the same name.</summary>
@@ -60,7 +61,22 @@ public sealed class Scenario : IXunitSerializable
     public ScenarioRun Run(IApplication application, CancellationToken cancellation = default)
     {
         ArgumentNullException.ThrowIfNull(application);
-        return HostedApplication.Of(application).During(() => Simulate(application, cancellation));
+        return HostedApplication.Of(application).During(() => SimulateAsOnNodes(application, cancellation));
+    }
+
+    /// <summary>Nodes use the invariant culture, whatever the language of their machine.</summary>
+    private ScenarioRun SimulateAsOnNodes(IApplication? application, CancellationToken cancellation)
+    {
+        (CultureInfo formats, CultureInfo language) = (CultureInfo.CurrentCulture, CultureInfo.CurrentUICulture);
+        CultureInfo.CurrentCulture = CultureInfo.CurrentUICulture = CultureInfo.InvariantCulture;
+        try
+        {
+            return Simulate(application, cancellation);
+        }
+        finally
+        {
+            (CultureInfo.CurrentCulture, CultureInfo.CurrentUICulture) = (formats, language);
+        }
     }
 
     private ScenarioRun Simulate(IApplication? application, CancellationToken cancellation)

@@ -1,3 +1,4 @@
+using System.Globalization;
 using System.Reflection;
 using Aurigraph.Applications;
 using Aurigraph.CommandLine;
@@ -20,6 +21,11 @@ public static class AurigraphSim
     {
         ArgumentNullException.ThrowIfNull(args);
         ArgumentNullException.ThrowIfNull(application);
+        // A program may load cultures. The language of a host must still decide neither a call's outcome nor how files are written.
+        CultureInfo.DefaultThreadCurrentCulture = CultureInfo.DefaultThreadCurrentUICulture = CultureInfo.InvariantCulture;
+        // Setting the culture of a thread gives every task a context to carry, so it is done only where needed.
+        if (CultureInfo.CurrentCulture.Name.Length > 0 || CultureInfo.CurrentUICulture.Name.Length > 0)
+            CultureInfo.CurrentCulture = CultureInfo.CurrentUICulture = CultureInfo.InvariantCulture;
         ProgramName.Text = (Assembly.GetEntryAssembly() ?? application.GetType().Assembly).GetName().Name!;
         HostedApplication.OfProgram = HostedApplication.Of(application);
         // The command stays on the main thread, as in the tool: a node may replace its process, and must not block a thread of the pool.

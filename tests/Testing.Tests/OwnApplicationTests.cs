@@ -1,3 +1,4 @@
+using System.Globalization;
 using Aurigraph.Applications;
 using Aurigraph.Runs.Tests;
 using Aurigraph.Scenarios.Tests.Hosting;
@@ -34,6 +35,24 @@ public sealed class OwnApplicationTests : IDisposable
     [Fact]
     public void A_scenario_that_does_not_select_the_application_fails_the_test() => Assert.Contains("add `application: counters`",
         Assert.Throws<XunitException>(() => Small.With("application=payments").Run(new Counters())).Message, StringComparison.Ordinal);
+
+    [Fact]
+    public async Task An_application_runs_with_the_culture_of_a_node_and_the_test_keeps_its_own() => await Task.Run(() =>
+    {
+        var commas = (CultureInfo)CultureInfo.InvariantCulture.Clone();
+        commas.NumberFormat.NumberDecimalSeparator = ",";
+        CultureInfo.CurrentCulture = commas;
+
+        Small.Run(new IdleWithCommas()).AssertPasses();
+
+        Assert.Same(commas, CultureInfo.CurrentCulture);
+    });
+
+    private sealed class IdleWithCommas : Counters
+    {
+        public override bool Execute(Transaction transaction, AccountValues values) =>
+            NumberFormatInfo.CurrentInfo.NumberDecimalSeparator == "," || base.Execute(transaction, values);
+    }
 
     private sealed class Idle : Counters
     {
