@@ -30,7 +30,7 @@ public static class CapacityReport
         ArgumentNullException.ThrowIfNull(study);
         var view = StudyView.Of(study, options ?? CapacityReportOptions.Default);
         string[] labels = [.. view.Experiments.Select(e => ScenarioLabel.Long(e.Name))];
-        return new Report("capacity report", Headline.Of(view), view.Caveats)
+        return new Report("capacity report", NamedApplication.After(Headline.Of(view), [.. view.Experiments]), view.Caveats)
         {
             Title = $"Capacity: {string.Join(", ", labels.Take(LabelsMax))}{(labels.Length > LabelsMax ? " and more" : "")}",
             Subjects = CapacityPage.Subjects(view),

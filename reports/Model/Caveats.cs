@@ -34,17 +34,23 @@ public sealed class Caveats
     /// <summary>Whether the costs describe other software than this project's node.</summary>
     internal bool IsOfOtherSoftware => _costs?.Software is not null;
 
+    /// <summary>Documents name it. It is a caveat only where two results with different applications are compared.</summary>
+    private NamedApplication? Application { get; init; }
+
     /// <summary>For projections of these scenarios.</summary>
     public static Caveats Of(params IEnumerable<ExperimentDefinition> scenarios) =>
-        Joined(scenarios.Select(scenario => scenario.Costs).Select(costs =>
-            new Caveats(StandIn.Of(costs.Software, costs.FailedCheck, isLive: false), Guess(costs.ApplicationGuess))));
+        Joined(scenarios.Select(scenario => new Caveats(
+            StandIn.Of(scenario.Costs.Software, scenario.Costs.FailedCheck, isLive: false), Guess(scenario.Costs.ApplicationGuess))
+        {
+            Application = NamedApplication.Of(scenario),
+        }));
 
     /// <summary>For a run, simulated or live.</summary>
     public static Caveats Of(RunResult result)
     {
         ArgumentNullException.ThrowIfNull(result);
         return new Caveats(StandIn.Of(result.Software, result.FailedCheck, isLive: result.Mode == "live"),
-            Scale(result.Slowdown, ScaleModelText.Meaning(result)));
+            Scale(result.Slowdown, ScaleModelText.Meaning(result))) { Application = NamedApplication.Of(result) };
     }
 
     /// <summary>For measurements of real nodes that run this scenario.</summary>
@@ -53,7 +59,7 @@ public sealed class Caveats
         ArgumentNullException.ThrowIfNull(scenario);
         double slowdown = scenario.Live.Slowdown;
         return new Caveats(StandIn.Of(scenario.Costs.Software, scenario.Costs.FailedCheck, isLive: true),
-            Scale(slowdown, ScaleModelText.Meaning(slowdown)));
+            Scale(slowdown, ScaleModelText.Meaning(slowdown))) { Application = NamedApplication.Of(scenario) };
     }
 
     /// <summary>For projections with a cost table that has these values of <c>software</c> and <c>failedCheck</c>.</summary>
@@ -65,7 +71,7 @@ public sealed class Caveats
         string? software = ResultFile.Text((document[SoftwareField] as JsonObject)?["software"]);
         bool isLive = ResultFile.Text(document["mode"]) == "live";
         return new Caveats(StandIn.Of(software, ResultFile.Text(document[CheckField]), isLive),
-            Guess(ResultFile.Text(document[GuessField])));
+            Guess(ResultFile.Text(document[GuessField]))) { Application = NamedApplication.In(document) };
     }
 
     /// <summary>For a report on several results. Nothing is said twice.</summary>
@@ -73,7 +79,11 @@ public sealed class Caveats
     {
         Caveats[] all = [.. parts];
         var costs = StandIn.Joined([.. all.Select(part => part._costs).OfType<StandIn>()]);
-        return new Caveats(costs, [.. all.SelectMany(part => part._others).Distinct()]);
+        NamedApplication[] applications = [.. all.Select(part => part.Application).OfType<NamedApplication>().Distinct()];
+        return new Caveats(costs, [.. all.SelectMany(part => part._others).Distinct()])
+        {
+            Application = applications is [var only] ? only : null,
+        };
     }
 
     /// <summary>These, and how the clients of some scenarios submit. Costs of other software include its own protocol.</summary>
@@ -83,12 +93,13 @@ public sealed class Caveats
         .Aggregate(this, (all, next) => all.With(next));
 
     /// <summary>These and one more.</summary>
-    public Caveats With(Caveat caveat) => new(_costs, [.. _others, caveat]);
+    public Caveats With(Caveat caveat) => new(_costs, [.. _others, caveat]) { Application = Application };
 
-    /// <summary>Returns a document, to which it adds the caveats of the costs.</summary>
+    /// <summary>Returns a document, to which it adds the application and the caveats of the costs.</summary>
     public JsonObject AddTo(JsonObject document)
     {
         ArgumentNullException.ThrowIfNull(document);
+        Application?.AddTo(document);
         if (_costs?.Software is not null)
             document[SoftwareField] = new JsonObject { ["software"] = _costs.Software, ["text"] = _costs.Text };
         if (_costs?.FailedCheck is not null)
@@ -102,7 +113,9 @@ public sealed class Caveats
     internal static Caveats Between(Caveats a, Caveats b)
     {
         static IEnumerable<Caveat> Named(string side, Caveats caveats) => caveats.All.Select(c => c with { Text = $"{side}: {c.Text}" });
-        return a.All.SequenceEqual(b.All) ? a : new Caveats(costs: null, [.. Named("A", a), .. Named("B", b)]);
+        static string Logic(Caveats side) => side.Application is { } own ? $"ran {own}" : "names no application of its own";
+        Caveats both = a.All.SequenceEqual(b.All) ? a : new Caveats(costs: null, [.. Named("A", a), .. Named("B", b)]);
+        return a.Application == b.Application ? both : both.With(new Caveat("logic", $"A {Logic(a)}, and B {Logic(b)}."));
     }
 
     /// <summary>What a report is about. A failed check adds to the scope; only other software replaces it.</summary>

@@ -33,7 +33,7 @@ public static class PlanReport
         string[] remarks = [.. answer.Order is null ? Remarks(answer) : Cautions(answer)];
         Prose[] lead = [.. Lead(answer).Select(Prose.Beneath)];
         IEnumerable<Block> first = Lead(answer).Select(sentence => new Prose(sentence)).Concat(FirstScreen(answer, remarks));
-        return new Report("plan", verdict, caveats)
+        return new Report("plan", NamedApplication.After(verdict, answer.Scenario), caveats)
         {
             Title = $"Designs for {answer.Scenario.Name}",
             Subjects = [new(answer.Scenario.Name), new(target + DesignWords.Demands(answer.Rules))],

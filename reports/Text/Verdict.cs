@@ -2,6 +2,7 @@ using Aurigraph.Experiment;
 using Aurigraph.Experiment.Faults;
 using Aurigraph.Measurement;
 using Aurigraph.Reports.Judgement;
+using Aurigraph.Reports.Model;
 using Aurigraph.Reports.Thresholds;
 using Aurigraph.Reports.Workloads;
 using Aurigraph.Units;
@@ -29,7 +30,7 @@ public sealed record Verdict(string Sentence, string Beneath, bool Holds)
         string[] details =
             [Cause(result), Thresholds(result), Unchecked(result, experiment), Undecided(result), Omitted(result), Next(result)];
         string beneath = string.Join(' ', details.Where(s => s.Length > 0));
-        return new Verdict(sentence, beneath, RunJudgement.Holds(result));
+        return new Verdict(NamedApplication.After(sentence, experiment), beneath, RunJudgement.Holds(result));
     }
 
     private static string Cut(RunResult result) => ClusterText.Losses(result) is { Length: > 0 } losses ? losses

@@ -27,6 +27,12 @@ public sealed record RunResult
     /// <summary>What was far off when the costs were checked against the past of their network; null if nothing was.</summary>
     public string? FailedCheck { get; init; }
 
+    /// <summary>Name of the user's application; null for the built-in one.</summary>
+    public string? ApplicationName { get; init; }
+
+    /// <summary>Version of the user's application, from 1; null for the built-in one.</summary>
+    public int? ApplicationVersion { get; init; }
+
     /// <summary>Version of the program.</summary>
     public required string Version { get; init; }
 

@@ -16,7 +16,8 @@ internal static class Certainty
     {
         string software = view.Caveats.IsOfOtherSoftware ? "These figures are predictions."
             : "These figures are predictions for this project’s own node, not measurements of other software.";
-        string[] sentences = [software, Error(scenario.Capacity), Margin(scenario), Assumed(scenario.Capacity.Experiment)];
+        string[] sentences = [software, Error(scenario.Capacity), Margin(scenario), Assumed(scenario.Capacity.Experiment),
+            BestAssumptions.Of(view)];
         return string.Join(' ', sentences.Where(sentence => sentence.Length > 0));
     }
 

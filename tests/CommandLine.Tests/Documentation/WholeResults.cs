@@ -21,6 +21,8 @@ internal static class WholeResults
             Slowdown = 2,
             Traffic = new(1, 2),
             Software = "etcd",
+            ApplicationName = "shop",
+            ApplicationVersion = 2,
             FailedCheck = "projected memory is off by 20 %",
             FinalityCorrected = SampleResult.Result.Finality,
             Operations = SampleResult.Operations,
@@ -62,7 +64,11 @@ internal static class WholeResults
             {
                 FallbackReason = "text",
                 RetryOverload = new(outage, outage), ClaimMode = [new("Text", 1)], Horizon = SampleDecisions.Horizon,
-                Experiment = s.Experiment with { Costs = s.Experiment.Costs with { Software = "etcd", FailedCheck = "all" } },
+                Experiment = s.Experiment with
+                {
+                    Application = new Bank.SmallBank(),
+                    Costs = s.Experiment.Costs with { Software = "etcd", FailedCheck = "all" },
+                },
             })],
         };
         var live = new LiveComparison("live", new DateOnly(2030, 1, 2), study.Environment, Projection);

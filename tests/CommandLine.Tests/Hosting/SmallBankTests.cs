@@ -1,4 +1,5 @@
 using System.Security.Cryptography;
+using System.Text.Json.Nodes;
 using Aurigraph.Applications;
 using Aurigraph.CommandLine.Tests.Running;
 using Aurigraph.Runs.Tests;
@@ -101,6 +102,34 @@ public sealed class SmallBankTests : IDisposable
         CommandOutcome outcome = (await RunAsync(new ChangedBank { Version = 2 }, "check bank.yaml")).Exits(3);
 
         Assert.Contains("application: was smallbank version 1, is smallbank version 2", outcome.Output, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("run bank.yaml", "summary.json")]
+    [InlineData("plan bank.yaml --target 2K/s --no-verify", "plan.json")]
+    [InlineData("capacity bank.yaml --seeds 1 --no-plan", "capacity.json")]
+    public async Task The_verdict_the_page_and_the_document_name_the_application_and_its_version(string command, string document)
+    {
+        const string Named = "The application is smallbank version 2.";
+
+        CommandOutcome outcome = (await RunAsync(new ChangedBank { Version = 2 }, $"{command} --out out")).Exits(0);
+
+        Assert.Contains(Named, outcome.Output, StringComparison.Ordinal);
+        Assert.Contains(Written("*.html"), page => page.Contains(Named, StringComparison.Ordinal));
+        Assert.Equal("""{"name":"smallbank","version":2}""", JsonNode.Parse(Written(document).Single())!["application"]!.ToJsonString());
+
+        IEnumerable<string> Written(string pattern) =>
+            Directory.EnumerateFiles(_folder["out"], pattern, SearchOption.AllDirectories).Select(File.ReadAllText);
+    }
+
+    [Fact]
+    public async Task A_comparison_says_that_its_results_are_of_two_versions()
+    {
+        (await RunAsync(new SmallBank(), "run bank.yaml --out one")).Exits(0);
+        (await RunAsync(new ChangedBank { Version = 2 }, "run bank.yaml --out two")).Exits(0);
+
+        Assert.Contains("A ran smallbank version 1, and B ran smallbank version 2.",
+            (await _folder.RunAsync("compare", "one", "two")).Exits(0).Output, StringComparison.Ordinal);
     }
 
     private Task<CommandOutcome> RunAsync(IApplication application, string command) =>

@@ -1,12 +1,14 @@
 using Aurigraph.Capacity.Draws;
 using Aurigraph.Capacity.Horizons;
 using Aurigraph.Capacity.Study;
+using Aurigraph.Experiment;
 using Aurigraph.Reports.Capacity;
 using Aurigraph.Reports.Capacity.Decision;
 using Aurigraph.Reports.Capacity.Judgement;
 using Aurigraph.Reports.Capacity.Tables;
 using Aurigraph.Reports.Planning;
 using Aurigraph.Reports.Writers;
+using Aurigraph.Scenarios;
 using Aurigraph.Units;
 
 namespace Aurigraph.Reports.Tests.Capacity;
@@ -22,6 +24,22 @@ public sealed class DecisionTests
         "Do not roll out Option A, Option B, one host or Option B as written as written. "
         + "Option B, one host sustains about 60,000 TPS of the planned 1,000,000, 39 % less than the baseline.",
         CapacityReport.Of(Tuned).Verdict);
+
+    [Theory]
+    [InlineData("a fast processor (AMD EPYC) and accounts of 8 bytes in memory", "storage.state=memory", "costs=unknown-disk")]
+    [InlineData("a fast processor (AMD EPYC)", "costs=reference-0.3.0")]
+    [InlineData("accounts of 8 bytes in memory", "storage.state=memory", "costs.machine=mine")]
+    [InlineData(null, "machine.coreSpeed=0.5")]
+    public void The_caveat_says_what_the_figures_at_best_assume_where_that_is_true(string? assumed, params string[] changes)
+    {
+        ExperimentDefinition best = ScenarioReader.Read("quickstart", changes).Experiment!;
+        CapacityStudy study = Tuned with
+        {
+            Scenarios = [.. Tuned.Scenarios.Select(s => s.Tuned is null ? s : s with { Tuned = s.Tuned with { Experiment = best } })],
+        };
+
+        Assert.Equal(assumed, FirstScreen.Of(View(study)).Caveat.TrimEnd('.').Split("“at best” assume ").ElementAtOrDefault(1));
+    }
 
     [Fact]
     public void The_first_line_says_if_no_setting_helps() =>
