@@ -53,8 +53,9 @@ public sealed class ServiceSettingTests
     [Fact]
     public void Streams_have_a_greatest_age_only_if_the_scenario_sets_one()
     {
+        const string Ordered = "storage={ nonces: ordered, state: memory, checkpointInterval: 30s }";
         static Duration? AgeWith(params string[] changes) =>
-            ScenarioReader.ReadText(Scenario, "services.yaml", ["storage.nonces=ordered", .. changes]).Experiment!.Live.StreamAgeMax;
+            ScenarioReader.ReadText(Scenario, "services.yaml", [Ordered, .. changes]).Experiment!.Live.StreamAgeMax;
 
         Assert.Null(AgeWith("live.grpcPort=9000"));
         Assert.Equal(Duration.FromSeconds(600), AgeWith("live.maxStreamAge=10min"));
