@@ -23,6 +23,8 @@ internal static class OrderRisks
         }
         if (Tolerance.Indispensable(design.Experiment).ToList() is [_, ..] stoppers)
             yield return $"The loss of {OrderWords.AnyOf(stoppers)} stops the network{Spare(deployment)}.";
+        if (TcpBuffers.Of(design.Experiment, design.Target.Tps) is { } buffers)
+            yield return $"{buffers.Advice} A rollout has these settings.";
         if (lines.Any(line => line.Disk is { IsSpinning: true } && line.Users.Any(c => c.Role == NodeRole.Validator)))
             yield return "The logs are on hard disks, because the list offers no SSD. Any other write to them delays finality.";
         if (deployment.Containers.Where(DiskFootprint.Archives).SelectMany(deployment.SharingDiskWith)

@@ -61,6 +61,9 @@ public static class PlanReport
             yield return warning;
         if ((answer.Order?.Obstacle ?? answer.First.Obstacle)?.Condition is { } condition)
             yield return $"the target needs {condition}";
+        Plan shown = answer.Order?.Design ?? answer.Nearest ?? answer.First;
+        if (TcpBuffers.Of(shown.Experiment, shown.Target.Tps) is { } buffers)
+            yield return $"the design needs larger TCP buffers than Linux's defaults; {buffers.Remedy}";
         if (answer.IsOutOfTime)
             yield return "the search ran out of time, so this is the best so far; raise --time-limit";
         IEnumerable<string?> limited = answer.First.Target.Conditions.Select(c => c.LimitedFinality).Append(null);

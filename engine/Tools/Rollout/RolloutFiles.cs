@@ -52,6 +52,7 @@ public static class RolloutFiles
             new(RolloutGuide.Path, RolloutGuide.Text(experiment, addresses, hosts, servers, credentials.AuthorityKey is not null)),
             .. ServiceScripts.Of(servers, servers.Started, spans: ServiceContainers.Everywhere, pages: ServiceContainers.Everywhere),
             .. SecretFiles.Of(secret, servers.Credentials, credentials.In("", passwords)),
+            .. KernelSettings.Files(TcpBuffers.Of(experiment)),
             .. hosts.SelectMany(h => HostFiles.Of(h, resolvedYaml, secret, credentials.In(h.Folder, passwords))),
         ];
         if (credentials.AuthorityKey is { } key)

@@ -40,6 +40,7 @@ internal static class RolloutGuide
         text.Append(CredentialsGuide.Text(experiment, hasAuthorityKey)).Append(ServiceGuide.Text(servers, hosts.Count > 0));
         Files(text);
         Needs(text, experiment);
+        text.Append(KernelSettings.Guide(experiment, TcpBuffers.Of(experiment)));
         Notes(text, experiment);
         return text.ToString();
     }

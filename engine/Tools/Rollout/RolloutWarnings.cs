@@ -17,7 +17,7 @@ public static class RolloutWarnings
         ArgumentNullException.ThrowIfNull(experiment);
         return
         [
-            .. OfGateways(experiment), .. OfDisks(experiment.Deployment),
+            .. OfGateways(experiment), .. OfDisks(experiment.Deployment), .. OfRoom(experiment), .. OfKernel(experiment),
             .. OfServers(new ServicePlan(experiment), experiment.Live.Services),
         ];
     }
@@ -52,6 +52,16 @@ public static class RolloutWarnings
                 "disk. start.sh refuses that disk if it is much smaller than disk.size. Mount the ordered disk, and write its folder " +
                 "as deployment.hosts[].dataPath.";
     }
+
+    private static IEnumerable<string> OfRoom(ExperimentDefinition experiment)
+    {
+        var contents = new DiskContents(experiment);
+        return experiment.Deployment.Hosts.Where(h => h.Address is not null).SelectMany(h => DataDisk.Of(experiment.Deployment, h))
+            .Select(contents.Shortage).OfType<string>();
+    }
+
+    private static IEnumerable<string> OfKernel(ExperimentDefinition experiment) => TcpBuffers.Of(experiment) is { } buffers
+        ? [$"{buffers.Advice} The settings are in {KernelSettings.Path}, and README.md says how to install them."] : [];
 
     private static string FirstOf(List<string> owners) =>
         owners[0] + (owners.Count > 1 ? $" and {Counted.Of(owners.Count - 1, "other")}" : "");

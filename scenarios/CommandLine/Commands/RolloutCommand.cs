@@ -10,6 +10,7 @@ using Aurigraph.Rollout;
 using Aurigraph.Rollout.Credentials;
 using Aurigraph.Rollout.Gateway;
 using Aurigraph.Rollout.Hosts;
+using Aurigraph.Rollout.Replacing;
 using Aurigraph.Rollout.Services;
 using Aurigraph.Units;
 
@@ -50,12 +51,15 @@ internal static class RolloutCommand
             var credentials = RolloutCredentials.Of(scenario.Experiment, folder, secure, TimeProvider.System.GetUtcNow());
             IReadOnlyList<RolloutFile> files = RolloutFiles.Of(
                 scenario.Experiment, scenario.Reading.ResolvedYaml, secret, ServicePasswords.Of(scenario.Experiment, folder), credentials);
+            IReadOnlyList<string> changes = ReplacedRollout.Review(folder, files);
             RolloutFolder.Write(folder, files);
             ExperimentDefinition rolledOut = credentials.AppliedTo(scenario.Experiment);
             if (json)
-                Console.Out.Write(JsonText.Of(Document(rolledOut, folder, files)));
+                Console.Out.Write(JsonText.Of(Document(rolledOut, folder, files, changes)));
             else
-                Print(rolledOut, folder, files.Count);
+                Print(rolledOut, folder, files.Count, changes);
+            if (!json && !File.Exists(file))
+                Terminal.Print(OwnCopyAdvice(rolledOut, folder));
             return ExitCode.Done;
         }
         catch (Exception problem) when (problem is RolloutException or ReportFolderException or ClusterSecretException)
@@ -63,6 +67,10 @@ internal static class RolloutCommand
             return Terminal.Refuse($"aurigraph-sim: {file}: {problem.Message}");
         }
     }
+
+    private static string OwnCopyAdvice(ExperimentDefinition experiment, string folder) =>
+        $"The catalog changes between releases. For a lasting network, copy {Path.Combine(folder, "scenario.yaml")}"
+        + (experiment.Live.Token is null ? "" : " without live.token and live.certificates") + ", and roll out that copy from now on.";
 
     /// <summary>Keeps the secret of an earlier rollout, so that its running nodes accept those that are started again.</summary>
     private static string SecretOf(string path)
@@ -73,7 +81,8 @@ internal static class RolloutCommand
         return InputFile.ReadText(path, InputFile.LengthOf(path)).Trim();
     }
 
-    private static JsonObject Document(ExperimentDefinition experiment, string folder, IReadOnlyList<RolloutFile> files) => new()
+    private static JsonObject Document(
+        ExperimentDefinition experiment, string folder, IReadOnlyList<RolloutFile> files, IReadOnlyList<string> changes) => new()
     {
         ["folder"] = folder,
         ["files"] = new JsonArray([.. files.Select(f => JsonValue.Create(f.Path))]),
@@ -84,10 +93,10 @@ internal static class RolloutCommand
         })]),
         ["gateways"] = new JsonArray([.. GatewayAccess.Urls(experiment).Select(url => JsonValue.Create(url))]),
         ["warnings"] = new JsonArray([.. RolloutWarnings.Of(experiment).Prepend(RolloutWarnings.ExposureOf(experiment)).OfType<string>()
-            .Select(w => JsonValue.Create(w))]),
+            .Concat(changes).Select(w => JsonValue.Create(w))]),
     };
 
-    private static void Print(ExperimentDefinition experiment, string folder, int files)
+    private static void Print(ExperimentDefinition experiment, string folder, int files, IReadOnlyList<string> changes)
     {
         if (RolloutWarnings.ExposureOf(experiment) is { } exposure)
             Terminal.Print($"warning: {exposure}");
@@ -102,7 +111,7 @@ internal static class RolloutCommand
                 [$"  {need.Host ?? "hosts (not stated)"}: {Counted.Of(need.Containers, "container")}, {limits}",
                     .. need.Warnings().Select(w => $"  warning: {w}")]);
         }
-        foreach (string warning in RolloutWarnings.Of(experiment))
+        foreach (string warning in RolloutWarnings.Of(experiment).Concat(changes))
             Terminal.Print($"  warning: {warning}");
         foreach (string line in GatewayAccess.Of(experiment))
             Terminal.Print(line);

@@ -4,12 +4,14 @@ using Aurigraph.Units;
 
 namespace Aurigraph.Scenarios.Advice;
 
-/// <summary>Warns of containers whose region has no link in the network.</summary>
+/// <summary>Warns of TCP buffers that are too small, and of containers whose region has no link in the network.</summary>
 internal static class NetworkAdvice
 {
     /// <summary>Adds these warnings.</summary>
     public static void Give(ExperimentDefinition experiment, WarningList warnings)
     {
+        if (TcpBuffers.Of(experiment) is { } buffers)
+            warnings.When(true, "network.kernel-buffers", buffers.Advice);
         SortedSet<string> linked = new(StringComparer.Ordinal);
         foreach (LinkRule link in experiment.Network.Links)
         {

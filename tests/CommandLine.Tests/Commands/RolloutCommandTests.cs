@@ -35,6 +35,21 @@ public sealed class RolloutCommandTests : IDisposable
     }
 
     [Fact]
+    public async Task The_scenario_that_is_kept_when_nodes_are_dropped_brings_back_the_same_secured_network()
+    {
+        string[] Files() => [.. ((string[])["scenario.yaml", "docker-compose.yml", "token", "authority.pem"])
+            .Select(file => File.ReadAllText(_folder[$"results/small-rollout/{file}"]))];
+        (await _folder.RunAsync("rollout", "small.yaml", "--secure", "--set", "deployment.containers[0].count=5")).Exits(0);
+        string[] before = Files();
+
+        string said = (await _folder.RunAsync("rollout", "small.yaml", "--json")).Exits(0).Output;
+        (await _folder.RunAsync("rollout", "results/small-rollout-replaced-1.yaml")).Exits(0);
+
+        Assert.Contains("drops 2 nodes: validator-4, validator-5.", said, StringComparison.Ordinal);
+        Assert.Equal(before, Files());
+    }
+
+    [Fact]
     public async Task The_folder_of_a_host_has_the_secret_for_its_owner_only()
     {
         await File.WriteAllTextAsync(_folder["two.yaml"], """

@@ -7,18 +7,9 @@ public sealed class DataDiskTests
     private const string Validator = "/mnt/data/aurigraph-order-validator-container-1";
     private const string Archive = "/mnt/slim-container-1/aurigraph-order-slim-container-1";
 
-    /// <summary>Functions take the place of every program that would change or measure this machine. <c>df</c> gives one answer of
-    /// <c>disks</c> after the other.</summary>
-    private const string Stubs = """
-        for name in systemctl install useradd chown aurigraph-sim prometheus haproxy timeout; do
-          eval "$name() { echo $name \"\$@\"; }"
-        done
-        docker() { case $1 in info) echo /srv/docker ;; volume) [[ -n ${kept:-} ]] && echo "$kept" ;; *) echo docker "$@" ;; esac; }
-        id() { echo 0; }
-        getent() { false; }
-        df() { echo >> asked; echo Size Mounted; echo "${disks[$(wc -l < asked) - 1]}"; }
-
-        """;
+    /// <summary>Its archive fills 80 % of its volume, as in a plan.</summary>
+    private static readonly string WithRetention = SmallOrder.With("1K/s", "100K/s").Replace("4TB", "3400GB", StringComparison.Ordinal)
+        + "storage: { retention: 1d }";
 
     private readonly SampleRollout _rollout = SampleRollout.Read(SmallOrder.Text);
 
@@ -51,49 +42,97 @@ public sealed class DataDiskTests
         part => Assert.Contains(part, _rollout.Files["hosts/a/README.md"], StringComparison.Ordinal));
 
     [RequiresTheory("numfmt")]
-    [InlineData("a", "compose", "'30000000000 /'", "a: /mnt/data is on a file system of only 30GB, mounted at /.", "Mount it at /mnt/data")]
-    [InlineData("a", "systemd", "'490000000000 /mnt/data' '2000000000000 /mnt/slim-container-1'", "only 2.0TB", "stripe them")]
-    [InlineData("a", "systemd", "'9000000000000 /mnt' '9000000000000 /mnt'", "has no file system of its own", "volume of slim-container-1")]
-    [InlineData("b", "systemd", "'159000000000 /'", "b: /var/lib/private is on", "dataPath of the host b")]
-    [InlineData("b", "compose", "'30000000000 /'", "b: /srv/docker/volumes is on", "add --any-disk")]
-    public async Task Start_refuses_a_disk_that_is_not_the_ordered_one(string host, string way, string disks, string cause, string remedy)
+    [InlineData("a", "compose", "/", 30, "a: /mnt/data is on a file system of only 30.0GB, mounted at /.", "Mount it at /mnt/data")]
+    [InlineData("a", "compose", "/", 9_000, "a: /mnt/data has no file system of its own", "Mount it at /mnt/data")]
+    [InlineData("a", "systemd", "/", 9_000, "a: /mnt/data has no file system of its own", "/etc/fstab")]
+    [InlineData("a", "systemd", "/mnt", 9_000, "a: the folder /mnt/data does not exist", "Mount it at /mnt/data")]
+    [InlineData("a", "systemd", "/mnt/data", 250, "only 250.0GB", "stripe them")]
+    [InlineData("a", "systemd", "/mnt/data", 500, "has no file system of its own", "volume of slim-container-1")]
+    [InlineData("b", "systemd", "/", 159, "b: /var/lib/private is on", "dataPath of the host b")]
+    [InlineData("b", "compose", "/", 30, "b: /docker/volumes is on", "add --any-disk")]
+    public async Task Start_refuses_a_disk_that_is_not_the_ordered_one_unless_told_otherwise(
+        string host, string way, string mount, double sizeGb, string cause, string remedy)
     {
-        (int exit, string said) = await StartAsync($"disks=({disks}); . hosts/{host}/start.sh {way}");
+        using var machine = new PretendMachine();
+        machine.Mount(mount, sizeGb);
 
-        Assert.Equal(2, exit);
-        Assert.StartsWith($"{host}: ", said, StringComparison.Ordinal);
-        Assert.Contains(cause, said, StringComparison.Ordinal);
-        Assert.Contains(remedy, said, StringComparison.Ordinal);
-    }
-
-    [RequiresTheory("numfmt")]
-    [InlineData("'410000000000 /mnt/data' '3900000000000 /mnt/slim-container-1'", "", false)]
-    [InlineData("'30000000000 /' '30000000000 /'", "--any-disk 5", true)]
-    public async Task Start_makes_the_folders_on_disks_that_fit_or_if_told_to(string disks, string options, bool warns)
-    {
-        (int exit, string said) = await StartAsync($"disks=({disks}); . hosts/a/start.sh systemd {options}");
-
-        Assert.True(exit == 0, said);
-        Assert.Contains($"install -d -m 700 {Archive}\nchown -R aurigraph-slim-1: {Archive}\n", said, StringComparison.Ordinal);
-        Assert.Equal(warns, said.Contains("warning: /mnt/data is on", StringComparison.Ordinal));
+        await machine.RefusesAsync(SmallOrder.Text, host, way, cause, remedy);
+        Assert.Contains("warning: ", await machine.StartsAsync(SmallOrder.Text, host, $"{way} --any-disk 5"), StringComparison.Ordinal);
     }
 
     [Requires("numfmt")]
-    public async Task Start_does_not_leave_the_data_of_an_earlier_rollout_behind()
+    public async Task The_advice_to_mount_a_disk_mentions_the_data_that_it_would_hide()
     {
-        const string Fitting = "disks=('500000000000 /mnt/data' '4000000000000 /mnt/slim-container-1'); ";
+        using var machine = new PretendMachine();
+        await machine.StartsAsync(SmallOrder.Text, "a", "compose --any-disk");
 
-        (int exit, string said) = await StartAsync(Fitting + "kept=/srv/docker/old; . hosts/a/start.sh compose");
-
-        Assert.Equal(2, exit);
-        Assert.EndsWith($"mv /srv/docker/old {Validator}\n", said, StringComparison.Ordinal);
-        Assert.Contains($"--volume {Validator}:/data", (await StartAsync(Fitting + ". hosts/a/start.sh compose")).Said,
-            StringComparison.Ordinal);
+        await machine.RefusesAsync(SmallOrder.Text, "a", "compose", "A mount would hide the data that is already in /mnt/data.");
     }
 
-    private static async Task<(int ExitCode, string Said)> StartAsync(string call)
+    [Requires("numfmt")]
+    public async Task Two_ordered_disks_cannot_share_a_file_system()
     {
-        using var written = new WrittenRollout(SmallOrder.Text);
-        return await Tool.RunAsync("bash", written["."], "-c", Stubs + call);
+        using var machine = new PretendMachine();
+        machine.Mount("/mnt", 9_000);
+        Directory.CreateDirectory(machine["/mnt/data"]);
+
+        await machine.RefusesAsync(SmallOrder.Text, "a", "systemd", "/mnt/slim-container-1 has no file system of its own");
+    }
+
+    [RequiresTheory("numfmt")]
+    [InlineData(2_750, 0)]
+    [InlineData(3_100, 0)]
+    [InlineData(3_340, 500)]
+    public async Task Start_refuses_a_disk_that_would_be_almost_full_before_retention_deletes_anything(double sizeGb, double otherFilesGb)
+    {
+        using PretendMachine machine = WithDisks(sizeGb, otherFilesGb);
+
+        await machine.RefusesAsync(WithRetention, "a", "systemd", "nodes will store 2.7TB", "storage.retention");
+    }
+
+    [RequiresTheory("numfmt")]
+    [InlineData("systemd", "aurigraph-slim-1:")]
+    [InlineData("compose", "1654")]
+    public async Task Start_gives_a_folder_to_its_user_once_and_then_leaves_it_alone(string way, string owner)
+    {
+        using PretendMachine machine = WithDisks(archiveGb: 3_340);
+
+        string first = await machine.StartsAsync(WithRetention, "a", way), second = await machine.StartsAsync(WithRetention, "a", way);
+
+        Assert.Contains($"chown -R {owner} {Archive}\n", first, StringComparison.Ordinal);
+        Assert.DoesNotContain("chown", second, StringComparison.Ordinal);
+        Assert.DoesNotContain("warning", first + second, StringComparison.Ordinal);
+    }
+
+    [Requires("numfmt")]
+    public async Task What_the_nodes_have_already_stored_counts_as_room()
+    {
+        // An archive without retention must be able to fill 16 of these 20 MB.
+        string scenario = SmallOrder.With("4TB", "20MB");
+        using PretendMachine machine = WithDisks(archiveGb: 0.02, usedGb: 0.004);
+        await machine.RefusesAsync(scenario, "a", "systemd", "has room for only 15.0MB");
+
+        byte[] segment = new byte[4_000_000];
+        new Random(1).NextBytes(segment);
+        Directory.CreateDirectory(machine[Archive]);
+        await File.WriteAllBytesAsync(machine[$"{Archive}/segment"], segment);
+
+        await machine.StartsAsync(scenario, "a", "systemd");
+    }
+
+    [Theory]
+    [InlineData("retention: 1d", false)]
+    [InlineData("retention: 27h", true)]
+    [InlineData("", true)]
+    public void A_stated_disk_that_the_load_would_fill_causes_a_warning(string retention, bool warns) => Assert.Equal(warns,
+        RolloutWarnings.Of(SampleRollout.Read(WithRetention.Replace("retention: 1d", retention, StringComparison.Ordinal)).Experiment)
+            .Any(w => w.Contains("on the volume of slim-container-1, which has 3.4 TB", StringComparison.Ordinal)));
+
+    private static PretendMachine WithDisks(double archiveGb, double usedGb = 0)
+    {
+        var machine = new PretendMachine();
+        machine.Mount("/mnt/data", 410);
+        machine.Mount("/mnt/slim-container-1", archiveGb, usedGb);
+        return machine;
     }
 }

@@ -88,6 +88,16 @@ public sealed class OrderRuleTests
         Assert.Equal(["store"], OfValidators(store));
     }
 
+    [Theory]
+    [InlineData(1_000, false)]
+    [InlineData(20_000, true)]
+    public void An_order_names_the_kernel_buffers_that_its_target_needs(double tps, bool needsMore)
+    {
+        Plan plan = Cheapest(Load(Plain, "network={ default: { latency: 20ms } }", "workload.transactionSize=4KB"), tps, Kept);
+
+        Assert.Equal(needsMore, OrderRisks.Of(plan, Kept).Any(risk => risk.Contains("net.ipv4.tcp_wmem", StringComparison.Ordinal)));
+    }
+
     [Fact]
     public void Disks_that_a_stop_erases_are_the_first_risk_of_an_order_that_allows_them()
     {

@@ -30,11 +30,12 @@ internal sealed record ComposeFile(
     {
         Deployment deployment = experiment.Deployment;
         ComposeFile file = new(experiment.Name, [], SecretFiles.Sources(servers.Credentials));
+        Pairs kernel = KernelSettings.OfContainer(TcpBuffers.Of(experiment));
         foreach (Container container in deployment.Containers)
         {
             bool admits = container.Role == experiment.Workload.SubmitTo;
-            file.Services.Add(container.Id,
-                NodeContainers.OnBridge(container, [.. addresses.Where(a => a.Host == container.Id)], servers, admits));
+            List<PlannedAddress> nodes = [.. addresses.Where(a => a.Host == container.Id)];
+            file.Services.Add(container.Id, NodeContainers.OnBridge(container, nodes, servers, admits) with { Sysctls = kernel });
         }
         file.Add(InfrastructureServices.OnBridge(experiment));
         file.Add(servers.Started.Select(service => (service.Name, ServiceContainers.OnBridge(servers, service))));

@@ -10,6 +10,9 @@ namespace Aurigraph.Rollout.Compose;
 /// <summary>The containers of the deployment as services of a Compose file.</summary>
 internal static class NodeContainers
 {
+    /// <summary>The label that names the host of a container in the combined file.</summary>
+    public const string HostLabel = "aurigraph.host";
+
     private const string DataFolder = "/var/lib/aurigraph";
     private const string Scenario = "/etc/aurigraph/scenario.yaml";
     private const string Listen = "/etc/aurigraph/" + HostScripts.ListenPath;
@@ -20,7 +23,7 @@ internal static class NodeContainers
     {
         Pairs labels = new() { ["aurigraph.role"] = RoleName.Of(container.Role) };
         if (container.Host is { } host)
-            labels.Add("aurigraph.host", host);
+            labels.Add(HostLabel, host);
         if (container.Region is { } region)
             labels.Add("aurigraph.region", region);
         IEnumerable<int> ports = nodes.SelectMany(n => admits ? (int[])[n.PeerPort, n.HttpPort] : [n.HttpPort])

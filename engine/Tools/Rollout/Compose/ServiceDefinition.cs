@@ -47,6 +47,8 @@ internal sealed record ServiceDefinition(string Image)
 
     public ProcessLimits? Ulimits { get; init; }
 
+    public Pairs? Sysctls { get; init; }
+
     public string? Cpuset { get; init; }
 
     public long? ShmSize { get; init; }

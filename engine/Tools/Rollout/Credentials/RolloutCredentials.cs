@@ -72,6 +72,10 @@ public sealed class RolloutCredentials
         return made;
     }
 
+    /// <summary>Whether a line of a rollout's scenario names a token or certificates that the rollout has generated.</summary>
+    internal static bool NamesGenerated(string line) => line == $"  token: {TokenPath}"
+        || line.StartsWith($"  certificates: {{certificate: {Generated.Certificate},", StringComparison.Ordinal);
+
     /// <summary>The experiment as it is rolled out: its token and certificates are paths within the rollout.</summary>
     public ExperimentDefinition AppliedTo(ExperimentDefinition experiment)
     {

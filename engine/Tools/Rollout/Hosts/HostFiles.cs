@@ -32,6 +32,7 @@ internal static class HostFiles
                 LiveSection.Put(resolvedYaml, experiment.Live, host.AllNodes, services, host.IsNamed ? Loopback : host.Address)),
             .. SystemdUnits.Of(host).Select(u => new RolloutFile($"{SystemdUnits.Folder}/{u.Name}", u.Content)),
             .. HostScripts.Of(host),
+            .. KernelSettings.Files(host.Buffers),
             .. ServiceScripts.Of(host.Servers, host.Started, spans: host.Address, pages: Loopback),
             .. SecretFiles.Of(secret, host.Credentials, credentials),
         ];

@@ -48,9 +48,12 @@ internal static class HostGuide
         bash stop.sh compose         # or: sudo bash stop.sh systemd. Keeps the data
         ```
 
-        {Disks([host])}{(host.Gateway is null ? "" : Clients(host))}The README.md of the whole rollout says what to install first.
+        {Sections(host)}The README.md of the whole rollout says what to install first.
 
         """.ReplaceLineEndings("\n");
+
+    private static string Sections(HostPlan host) =>
+        Disks([host]) + KernelSettings.Guide(host.Experiment, host.Buffers) + (host.Gateway is null ? "" : Clients(host));
 
     private static string Disks(IReadOnlyList<HostPlan> hosts) => hosts.All(h => h.Disks.Count == 0) ? "" : Invariant($"""
         ## Disks
@@ -65,8 +68,11 @@ internal static class HostGuide
         A host without `dataPath` in the scenario keeps its data under {DataDisk.SystemPath}, which is usually on the system disk.
         To use another disk, write its mount point as `deployment.hosts[].dataPath`, and run `rollout` again.
 
-        `start.sh` refuses a file system with less than {DiskSteps.SizePercentMin} % of the size above, and a volume that is not mounted.
-        To start anyway, for example for a trial, add `{DiskSteps.Override}`.
+        `start.sh` refuses a disk that is not mounted, has less than {DiskSteps.SizePercentMin} % of the size above, or lacks room for
+        what its nodes will store. To start anyway, for example for a trial, add `{DiskSteps.Override}`.
+
+        It also refuses to start if the data of an earlier start is missing, or would be left behind. To go on without that data, add
+        `{EarlierDataSteps.Override}`.
 
 
         """);

@@ -18,10 +18,12 @@ namespace Aurigraph.Rollout.Hosts;
 /// <param name="Servers">The servers that the nodes of all hosts use.</param>
 /// <param name="Gateways">The gateways of all hosts; at least one.</param>
 /// <param name="Disks">Its disks with data of nodes.</param>
+/// <param name="Contents">What nodes will store on those disks.</param>
+/// <param name="Buffers">The TCP buffers that its nodes need; null if the defaults are enough.</param>
 internal sealed record HostPlan(
     ExperimentDefinition Experiment, string Id, string Address, IReadOnlyList<PlacedContainer> Containers,
     IReadOnlyList<PlannedAddress> AllNodes, bool HasMonitoring, ServicePlan Servers, IReadOnlyList<PlacedGateway> Gateways,
-    IReadOnlyList<DataDisk> Disks)
+    IReadOnlyList<DataDisk> Disks, DiskContents Contents, TcpBuffers? Buffers)
 {
     /// <summary>Its gateway; null if it has none.</summary>
     public PlacedGateway? Gateway => Gateways.FirstOrDefault(g => g.Host == Id);
@@ -76,13 +78,15 @@ internal sealed record HostPlan(
         List<PlannedAddress> nodes = [.. addresses.Select(a => a with { Host = real[a.Container.Host!] })];
         string monitor = MonitorOf(deployment).Id;
         IReadOnlyList<PlacedGateway> gateways = PlacedGateway.Of(experiment);
+        var contents = new DiskContents(experiment);
+        var buffers = TcpBuffers.Of(experiment);
         return [.. deployment.Hosts.Select(PlanOf).Where(p => p.HasMonitoring || p.NeedsGuards || p.Started.Count > 0)];
 
         HostPlan PlanOf(Host host)
         {
             List<DataDisk> disks = [.. DataDisk.Of(deployment, host)];
             return new HostPlan(experiment, host.Id, real[host.Id], Place(experiment, host, nodes, disks), nodes, host.Id == monitor,
-                servers, gateways, disks);
+                servers, gateways, disks, contents, disks.Count > 0 ? buffers : null);
         }
     }
 

@@ -19,7 +19,8 @@ internal static class HostScripts
     private const string SystemdPath = "PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin";
 
     private static readonly string Usage =
-        Invariant($"usage: bash start.sh compose|systemd [SECONDS to wait, {WaitSeconds} by default] [{DiskSteps.Override}]");
+        Invariant($"usage: bash start.sh compose|systemd [SECONDS to wait, {WaitSeconds} by default] ")
+        + $"[{DiskSteps.Override}] [{EarlierDataSteps.Override}]";
 
     /// <summary>The scripts, with their paths within the folder of the host.</summary>
     public static IEnumerable<RolloutFile> Of(HostPlan host)
@@ -50,10 +51,6 @@ internal static class HostScripts
         }
         programs.AddRange(host.Started.Where(s => !s.IsPostgres).Select(s => s.IsJaeger ? JaegerSettings.Program : "redis-server"));
         files.AddRange(host.Started.Select(s => s.FilePath));
-        // A name that is a loopback address on its own host would hide the servers and the gateway from the other hosts.
-        string checkName = host.IsNamed && (host.Started.Count > 0 || host.Gateway is { UsesAddress: true })
-            ? $"\nbash {ListenPath} true" : "";
-        string checks = checkName + DiskSteps.Checks(host);
         string ports = string.Join(' ', host.Containers.SelectMany(c => c.Nodes).Select(n => n.HttpPort));
         return Invariant($$"""
             #!/usr/bin/env bash
@@ -62,19 +59,12 @@ internal static class HostScripts
             cd "$(dirname "${BASH_SOURCE[0]}")"
             units=({{units}})
             ports=({{ports}})
-            seconds={{WaitSeconds}} any_disk=
-            for word in "${@:2}"; do
-              if [[ $word == {{DiskSteps.Override}} ]]; then any_disk=yes; else seconds=$word; fi
-            done
-            refuse() { echo "$1" >&2; exit 2; }
-            [[ ${1:-} =~ ^(compose|systemd)$ && $seconds =~ ^[1-9][0-9]{0,5}$ ]] \
-              || refuse "{{Usage}}"{{checks}}
+            {{Arguments}}{{Checks(host)}}
 
             if [[ $1 == compose ]]; then{{DiskSteps.FoldersForCompose(host)}}
               docker compose up -d
               logs="docker compose logs"
             else
-              [[ $(id -u) == 0 ]] || refuse "Only root can install units. Run: sudo bash start.sh systemd"
               for program in {{string.Join(' ', programs)}}; do
                 {{SystemdPath}} command -v "$program" > /dev/null \
                   || refuse "systemd would not find $program. Install it in /usr/local/bin, for all users."
@@ -86,7 +76,7 @@ internal static class HostScripts
               systemctl daemon-reload
               systemctl enable --now "${units[@]}"
               logs="journalctl -u 'aurigraph-{{host.Experiment.Name}}-*'"
-            fi
+            fi{{EarlierDataSteps.Record}}
 
             deadline=$((SECONDS + seconds))
             until said=$(timeout 10 bash {{HealthProbe.Path}} live "${ports[@]}" 2> /dev/null); do
@@ -99,6 +89,32 @@ internal static class HostScripts
             echo "{{host.Id}}: ${#ports[@]} of ${#ports[@]} nodes are live."
 
             """) + string.Concat(Listeners(host).Select(l => WaitFor(host, l.Title, l.Address, l.Port)));
+    }
+
+    private static string Arguments => Invariant($$"""
+        seconds={{WaitSeconds}} any_disk='' without_data=''
+        for word in "${@:2}"; do
+          case $word in
+            {{DiskSteps.Override}}) any_disk=yes ;;
+            {{EarlierDataSteps.Override}}) without_data=yes ;;
+            *) seconds=$word ;;
+          esac
+        done
+        refuse() { echo "$1" >&2; exit 2; }
+        warn() { echo "warning: $1" >&2; }
+        [[ ${1:-} =~ ^(compose|systemd)$ && $seconds =~ ^[1-9][0-9]{0,5}$ ]] \
+          || refuse "{{Usage}}"
+        [[ $1 == compose || $(id -u) == 0 ]] || refuse "Only root can install units. Run: sudo bash start.sh systemd"
+        # If Docker does not answer, its volumes would seem to be gone.
+        [[ $1 == systemd ]] || docker info > /dev/null
+        """);
+
+    private static string Checks(HostPlan host)
+    {
+        // A name that is a loopback address on its own host would hide the servers and the gateway from the other hosts.
+        string checkName = host.IsNamed && (host.Started.Count > 0 || host.Gateway is { UsesAddress: true })
+            ? $"\nbash {ListenPath} true" : "";
+        return checkName + DiskSteps.Checks(host) + EarlierDataSteps.Checks(host) + KernelSettings.Check(host);
     }
 
     private static string Stop(HostPlan host, string units) => $$"""

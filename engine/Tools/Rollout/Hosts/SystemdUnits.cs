@@ -14,6 +14,9 @@ internal static class SystemdUnits
     /// <summary>Their folder within that of the host.</summary>
     public const string Folder = "systemd";
 
+    /// <summary>Where systemd keeps the state of units with dynamic users.</summary>
+    public const string StateFolder = "/var/lib/private";
+
     /// <summary>Options of Prometheus on a host, without its paths.</summary>
     public static IReadOnlyList<string> PrometheusOptions { get; } =
         [$"--web.listen-address={HostFiles.PrometheusAddress}", "--storage.tsdb.retention.time=15d", "--storage.tsdb.retention.size=8GB"];

@@ -12,6 +12,9 @@ internal static class AlertRules
     /// <summary>Name of the file, which lies beside the configuration of Prometheus.</summary>
     public const string Name = "alerts.yml";
 
+    /// <summary>A disk with less free space is almost full.</summary>
+    public const int DiskFreePercentMin = 10;
+
     /// <summary>Path within the rollout.</summary>
     public const string Path = "prometheus/" + Name;
 
@@ -60,7 +63,7 @@ internal static class AlertRules
         const string FreeIn12Hours = $"min by (container) (predict_linear({MetricNames.DiskFree}[1h], 12 * 3600))";
         Alert(rules, "DiskFilling", $"{FreeIn12Hours} < 0 and {FreeShare} < 0.5", "5m", "warning",
             "At the rate of the last hour, the disk of {{ $labels.container }} is full within 12 hours.");
-        Alert(rules, "DiskAlmostFull", $"{FreeShare} < 0.1", "2m", "critical",
+        Alert(rules, "DiskAlmostFull", FormattableString.Invariant($"{FreeShare} < {DiskFreePercentMin / 100.0}"), "2m", "critical",
             "Less than 10 % of the disk of {{ $labels.container }} is free. Its nodes stop when it is full.");
     }
 

@@ -114,6 +114,8 @@ public sealed class NodeHost(NodeHostOptions options) : IAsyncDisposable
         NodeCredentials credentials = _opened.Add(NodeCredentials.Load(experiment.Live, nodes[0]));
         var addresses = new AddressBook(experiment);
         ClusterMembership.RequirePort(experiment, nodes[0], addresses);
+        if (KernelBuffers.Shortage(experiment) is { } shortage)
+            options.Logs.For(nodes).Warn(shortage);
         if (experiment.Live.Services.Jaeger is { } jaeger)
             _opened.Add(new BackgroundWork(stop => WarnOfJaegerAsync(jaeger, nodes, stop)));
         int threads = Math.Min(Environment.ProcessorCount, containers.Sum(c => Math.Min(c.WholeCores, c.Threads)));
