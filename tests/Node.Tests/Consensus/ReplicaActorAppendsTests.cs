@@ -196,6 +196,23 @@ public sealed class ReplicaActorAppendsTests : IDisposable
     }
 
     [Fact]
+    public void A_repeated_append_does_not_pull_the_body_of_an_applied_entry_that_is_still_being_written()
+    {
+        NodeSettings settings = Given.Node(Given.V2);
+        using var node = new NodeBench(settings with { Replica = settings.Replica with { Dissemination = DisseminationMode.Leader } });
+        LogEntry[] entries = [Given.Entry(1, 1, First), Given.Entry(1, 2, Given.Reference(Given.B1, 2))];
+        node.Append(0, 2, entries);
+        node.Append(0, 2, entries);
+        node.Log.Held = true;
+
+        node.Receive(Given.V1, new BodyPush(Given.Body(First), pulled: true));
+        node.Run(50);
+
+        Assert.Single(node.Probe.AppliedEntries);
+        Assert.Single(node.Sent<BodyPull>(Given.V1).SelectMany(pull => pull.References), reference => reference == First);
+    }
+
+    [Fact]
     public void A_pull_requests_at_most_a_window_at_once()
     {
         BatchReference[] references = [.. Enumerable.Range(1, 8).Select(s => Given.Reference(Given.B1, s, bytes: 4000))];

@@ -62,7 +62,7 @@ internal sealed class AppendGate(
         if (_parked.TryPeek(out ParkedAppend? first) && exchange.IsInVain(first.Append, now))
             Clear();
         else
-            exchange.PullFor(_parked, IsIdle, now);
+            exchange.PullFor(_parked, applied.Index, IsIdle, now);
     }
 
     /// <summary>Drops all waiting appends; their leader sends the entries again.</summary>

@@ -98,18 +98,19 @@ internal sealed class BodyExchange(
     /// <summary>Requests the missing bodies of parked appends from the leader, in log order, within the limits on requested bytes and on
     /// held bytes.</summary>
     /// <param name="appends">The parked appends.</param>
+    /// <param name="applied">The last applied index.</param>
     /// <param name="isIdle">Whether everything in the log is applied. Applying then frees no memory, so one body may be requested beyond
     /// the budget.</param>
     /// <param name="now">The current time.</param>
-    public void PullFor(Queue<ParkedAppend> appends, bool isIdle, VirtualTime now)
+    public void PullFor(Queue<ParkedAppend> appends, LogIndex applied, bool isIdle, VirtualTime now)
     {
         var missing = new List<BatchReference>();
-        CollectMissing(appends, isIdle, now, missing);
+        CollectMissing(appends, applied, isIdle, now, missing);
         if (missing.Count > 0)
             output(new PullBodies(appends.Peek().Append.From, missing));
     }
 
-    private void CollectMissing(Queue<ParkedAppend> appends, bool isIdle, VirtualTime now, List<BatchReference> missing)
+    private void CollectMissing(Queue<ParkedAppend> appends, LogIndex applied, bool isIdle, VirtualTime now, List<BatchReference> missing)
     {
         Duration grace = _lateness.PullDelay;
         long room = settings.BodyBudget.Bytes - bodies.HeldBytes - _pulls.Bytes;
@@ -125,6 +126,10 @@ internal sealed class BodyExchange(
             {
                 if (parked.Append.Entries[i].Payload is not BatchPayload { Body: null, Reference: var reference }
                     || bodies.HasBody(reference.Id))
+                    continue;
+                // A repeated append may name an applied entry whose body is still being written. The answer to a request for that body
+                // would be ignored, so the request would take up the window for good.
+                if (!settings.WritesBodies && parked.Append.Entries[i].Index <= applied)
                     continue;
                 parked.CompleteAtLosses = null;
                 if ((!waited && !bodies.NeedsPull(reference.Id)) || _pulls.IsPending(reference.Id, now, _lateness))
