@@ -11,6 +11,9 @@ internal static class ResourcePanels
     /// <summary>The title of the panel of the memory limits.</summary>
     public const string Memory = "Memory";
 
+    /// <summary>The title of the panel of the lag.</summary>
+    public const string Lag = "Lag of the slowest running node";
+
     // A panel in which nothing rises above this would look empty.
     private const double ShareMin = 0.05;
     private const double QueueMin = 1;
@@ -58,6 +61,7 @@ internal static class ResourcePanels
         double[] times = [.. all[0].Rows.Select(r => r.Second + (r.Seconds / 2))];
         foreach ((string title, Func<ResourceSeries, ResourceRow, double> of) in Shares)
             yield return ByRole(title, TimeUnit.Share, times, all, (series, row) => of(series, row), ShareMin);
+        yield return ByRole(Lag, TimeUnit.Milliseconds, times, all, (_, row) => row.LagMs, 0);
         yield return Accounts(times, all);
         yield return Phases(times, all);
         yield return ByRole("Work that waits for a core", TimeUnit.Number, times, all, (_, row) => row.CpuQueue, QueueMin);

@@ -55,6 +55,10 @@ public sealed record ResourceRow
     /// <summary>Transactions that its nodes admitted and that are not final, at the end of the part.</summary>
     public long Backlog { get; init; }
 
+    /// <summary>For how long its slowest running node has lacked a committed entry, in milliseconds, at the end of the worst second of the
+    /// part; null if none of its nodes follows the log.</summary>
+    public double? LagMs { get; init; }
+
     /// <summary>Transactions that its nodes admitted and that became final.</summary>
     public long Final { get; init; }
 
@@ -89,6 +93,7 @@ public sealed record ResourceRow
             Memory = first.Memory.Total > second.Memory.Total ? first.Memory : second.Memory,
             MemoryRefusals = first.MemoryRefusals + second.MemoryRefusals,
             Backlog = second.Backlog,
+            LagMs = first.LagMs is null || second.LagMs > first.LagMs ? second.LagMs : first.LagMs,
             Final = first.Final + second.Final,
             Phases = PhaseMeans.Join(first.Phases, first.Final, second.Phases, second.Final),
             Rejections = first.Rejections + second.Rejections,

@@ -24,6 +24,16 @@ public class PanelTests
     }
 
     [Fact]
+    public void A_short_lag_keeps_its_height_in_the_chart_of_a_long_run()
+    {
+        ResourceSeries slim = SampleResources.Of("slim-container-1", 5_000, row => row with { LagMs = row.Second == 77 ? 2_500 : 5 });
+
+        TimeChart chart = ResourcePanels.Of(Result with { Resources = [slim] }, SampleResult.Experiment);
+
+        Assert.Equal(2_500, chart.Panels.Single(p => p.Title == ResourcePanels.Lag).Max);
+    }
+
+    [Fact]
     public void Panels_without_anything_to_show_are_left_out()
     {
         RunResult idle = Result with { Resources = [SampleResources.Of("validator-container-1", 36, row => row with { Cpu = 0.5 })] };

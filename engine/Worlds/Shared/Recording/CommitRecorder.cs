@@ -69,6 +69,12 @@ public sealed class CommitRecorder(
         return Duration.Zero;
     }
 
+    /// <summary>For how long a node has lacked a committed entry; null while it is down.</summary>
+    internal Duration? LagOf(NodeId node, VirtualTime now) => _nodes[node].IsDown ? null : StalenessOf(AppliedBy(node).Index, now);
+
+    /// <summary>A node has died, or has started again.</summary>
+    internal void SetDown(NodeId node, bool isDown) => _nodes.At(node).IsDown = isDown;
+
     /// <summary>A leader appended an entry.</summary>
     public void OnProposed(LogIndex index, VirtualTime now) => At(index).ProposedAt = now;
 
@@ -193,6 +199,7 @@ public sealed class CommitRecorder(
         public LogIndex EverApplied;
         public LatencyHistogram? Lag;
         public VirtualTime? FirstRestore;
+        public bool IsDown;
     }
 
     private struct IndexRecord(int quorum)

@@ -252,6 +252,10 @@ public sealed class Recorder(IClock clock, RunWindow window, VotingConfiguration
         {
             Acknowledgements.OnCompacted(compacted.UpTo);
         }
+        else if (nodeEvent is Restarted)
+        {
+            Commits.SetDown(nodeEvent.Node, isDown: false);
+        }
         else if (nodeEvent is SnapshotSent sent)
         {
             CatchUps.OnSnapshotSent(sent.To, sent.Bytes, now);
@@ -270,6 +274,7 @@ public sealed class Recorder(IClock clock, RunWindow window, VotingConfiguration
         Clients?.OnAbandoned(node, abandoned);
         Leadership.OnDied(node, now);
         CatchUps.OnDisruption();
+        Commits.SetDown(node, isDown: true);
         LogWrites.OnDied(node);
         Transactions.AppendWaits.OnEnded(node, now);
         Clock(Windows, node).Set(blocked: false, now);

@@ -68,11 +68,16 @@ public sealed class ResourceRecorder
             Seconds = seconds,
             Window = container.Nodes.Max(n => Blocked(n, now)) / seconds,
             Backlog = container.Nodes.Sum(_recorder.Transactions.InFlightOf),
+            LagMs = LagMsOf(container, now),
             Final = final,
             Phases = phases,
             Rejections = rejections,
         };
     }
+
+    private double? LagMsOf(Container container, VirtualTime now) =>
+        container.Role != NodeRole.Validator && container.Follow == StreamContent.None ? null
+            : container.Nodes.Where(_recorder.Members.Counts).Max(node => _recorder.Commits.LagOf(node, now)?.Milliseconds);
 
     /// <summary>The seconds since the last row for which a limit on batches in flight held a node back.</summary>
     private double Blocked(NodeId node, VirtualTime now)
