@@ -39,6 +39,8 @@ internal static class FuzzMutants
             new Edit("Dissemination/OriginWindow.cs", "if (InFlight == 0)\n", "if (InFlight < 0)\n"),
             new Edit("Dissemination/OriginActor.cs", "Duration.Min(_window.BlockTimeout, _window.ElectionTimeout)",
                 "_window.BlockTimeout")),
+        OfNode("a change of members starts no checkpoint while balances are on disk",
+            new Edit("Ledger/LedgerCheckpoints.cs", " && ports.State.Balances is null)", ")")),
         .. StorageMutants.All,
         .. PeerMutants.All,
         .. CallMutants.All,

@@ -21,6 +21,7 @@ internal sealed class StateTransfer
     private readonly LedgerApplier _ledger;
     private readonly SnapshotCourier<SnapshotSource> _courier;
     private readonly CatchUpClaims _catchUps;
+    private readonly SnapshotPauses _pauses;
     private readonly SnapshotReceiver _incoming;
     private readonly IScheduler _scheduler;
 
@@ -41,6 +42,7 @@ internal sealed class StateTransfer
             FrameRoom = settings.Frames.SnapshotBytes,
         };
         _catchUps = new CatchUpClaims(LogClaim.Patience * settings.Slowdown);
+        _pauses = new SnapshotPauses(settings.Slowdown);
         _incoming = new SnapshotReceiver(new IncomingSnapshot(settings.Accounts, ports.State.Staging), ports.State, link, _self);
         _sharers = settings.KeepsAccounts && ports.State.Staging is null ? [] : null;
         _scheduler = context.System.Scheduler;
@@ -52,16 +54,21 @@ internal sealed class StateTransfer
     /// <summary>What the receivers of snapshots need of the log until they have caught up.</summary>
     public IEnumerable<LogClaim> Claims => _catchUps.Claims;
 
-    /// <summary>Notes how far the receivers of snapshots have come.</summary>
+    /// <summary>Notes how far the receivers of snapshots have come, and ends the pauses that are over.</summary>
     /// <param name="confirmedBy">The last index that a node has confirmed; 0 if unknown.</param>
-    public void CheckCatchUps(Func<NodeId, LogIndex> confirmedBy) =>
+    public void CheckCatchUps(Func<NodeId, LogIndex> confirmedBy)
+    {
         _catchUps.Update(_courier.IsSendingTo, confirmedBy, _core.AppliedIndex - (_settings.Replica.RetainedEntries / 2), _clock.Now);
+        // The core waits for news of a snapshot that was held. It asks again if the node still needs one.
+        foreach (NodeId node in _pauses.Release(confirmedBy, _clock.Now))
+            _core.ReportSnapshot(node, delivered: false);
+    }
 
     /// <summary>Sends a node the state, which may be older or newer than the one requested. Returns false if one is on its way to it
-    /// already.</summary>
+    /// already, or if the node has just refused one.</summary>
     public bool SendStateTo(NodeId node)
     {
-        if (_courier.IsSendingTo(node) || _sharers?.Contains(node) == true)
+        if (_courier.IsSendingTo(node) || _sharers?.Contains(node) == true || _pauses.TryHold(node, _clock.Now))
             return false;
         if (_sharers is null)
             _ledger.Capture(node);
@@ -75,6 +82,7 @@ internal sealed class StateTransfer
     {
         _courier.Cancel(node);
         _catchUps.End(node);
+        _pauses.Forget(node);
     }
 
     /// <summary>Stops sending a snapshot to a node that needs none any more.</summary>
@@ -129,7 +137,7 @@ internal sealed class StateTransfer
         if (message is SnapshotChunk chunk)
             OnChunk(from, chunk);
         else if (message is SnapshotProgress progress)
-            Continue(now => _courier.Arrived(from, progress.Index, progress.Term, progress.Received, now));
+            OnProgress(from, progress);
         else
             return false;
         return true;
@@ -147,6 +155,15 @@ internal sealed class StateTransfer
 
     /// <summary>Stops sending, because the node stops.</summary>
     public void Stop() => _courier.CancelAll();
+
+    /// <summary>Subscribers need no pause, because each subscription gets only one snapshot.</summary>
+    private void OnProgress(NodeId from, SnapshotProgress progress)
+    {
+        bool wasUnderWay = _courier.IsSendingTo(from);
+        Continue(now => _courier.Arrived(from, progress.Index, progress.Term, progress.Received, now));
+        if (wasUnderWay && !_courier.IsSendingTo(from) && from.Role == NodeRole.Validator)
+            _pauses.OnDelivered(from, progress.Index, _clock.Now);
+    }
 
     /// <summary>Takes in a chunk. The last one passes the snapshot to the core, which may reject it if its log is newer by now.</summary>
     private void OnChunk(NodeId from, SnapshotChunk chunk)

@@ -46,6 +46,10 @@ public sealed class Kernel
     /// <summary>Events fired so far.</summary>
     public long EventCount => _eventCount;
 
+    /// <summary>Called between two events, every few thousand of them, also while time stands still. It may call
+    /// <see cref="Stop"/>.</summary>
+    internal Action? Polled { get; set; }
+
     /// <summary>Events in the queue, including those of cancelled timers.</summary>
     public int PendingCount => _due.Count + _later.Count;
 
@@ -224,6 +228,7 @@ public sealed class Kernel
     {
         cancellation.ThrowIfCancellationRequested();
         ThrowIfForeign();
+        Polled?.Invoke();
     }
 
     private void ThrowIfForeign()

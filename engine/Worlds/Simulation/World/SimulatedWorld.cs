@@ -71,6 +71,7 @@ internal sealed class SimulatedWorld : IDisposable
         Fills = new FillRecorder(this);
         Lags = new LagRecorder(this);
         Resumption = experiment.MustRecover ? new ResumptionJudge(this) : null;
+        Kernel.Polled = experiment.MustRecover ? new EventBudget(this).Check : null;
         Conservation = new ConservationChecks(this);
         Faults = new FaultDriver(Kernel, this);
         Recorder.NodeStopped += OnNodeFailed;

@@ -66,6 +66,9 @@ public sealed class OperationLoad : IClientPort
     /// <summary>Whether no operation is in progress.</summary>
     public bool IsQuiet => _clients.All(c => !c.IsWaiting);
 
+    /// <summary>The number of answers that nodes have given so far.</summary>
+    public long Answers { get; private set; }
+
     /// <summary>The index of a validator among the targets.</summary>
     internal int IndexOf(NodeId validator) => Array.FindIndex(_targets, t => t.Id == validator);
 
@@ -73,5 +76,9 @@ public sealed class OperationLoad : IClientPort
     internal void Send(int target, OperationRequest request) => Time.After(_latency, () => _targets[target].Operate(request));
 
     /// <inheritdoc/>
-    public void Answer(OperationAnswer answer) => Time.After(_latency, () => _clients[answer.Request.Operation.Client].OnAnswer(answer));
+    public void Answer(OperationAnswer answer)
+    {
+        Answers++;
+        Time.After(_latency, () => _clients[answer.Request.Operation.Client].OnAnswer(answer));
+    }
 }
