@@ -11,7 +11,7 @@ namespace Aurigraph.Simulation.Memory;
 /// <para>Model. A request that would exceed the limit is refused. In kill mode the first refusal also posts an event, which kills the
 /// container as the operating system would. In reject mode the caller must do without the memory.</para>
 /// <para>A process holds either a stated budget (<see cref="TryTakeFixed"/>), or what a real one would (<see cref="SetResident"/>).</para>
-/// <para>Not modelled: page cache.</para>
+/// <para>The page cache is in no account, because it gives way to every request.</para>
 /// </summary>
 public sealed class ContainerMemory
 {
@@ -70,6 +70,9 @@ public sealed class ContainerMemory
 
     /// <summary>Bytes that the load cannot get any more. Unlike <see cref="Used"/>, they do not grow while a cache fills.</summary>
     public ByteCount Claimed => _settings.LoadLimit is null ? Used : new(_limit - _loadLimit + _container.Total - _shared);
+
+    /// <summary>Bytes that are left for the page cache. The containers of a host share its free memory equally.</summary>
+    internal long CacheRoom => Math.Min(_limit - _container.Total, _host?.FreePerContainer ?? long.MaxValue);
 
     /// <summary>Bytes held now, by account.</summary>
     public MemoryByAccount Held => _container.Held;

@@ -6,7 +6,7 @@ namespace Aurigraph.Simulation.Memory;
 /// The memory of a host. It limits the containers together, in addition to their own limits.
 /// <para>If an allocation would exceed it, the container that asks is refused. In kill mode that container dies, however much memory others
 /// hold.</para>
-/// <para>Not modelled: page cache, swap.</para>
+/// <para>Not modelled: swap.</para>
 /// </summary>
 /// <param name="limit">The memory available to containers: that of the host without what infrastructure reserves.</param>
 public sealed class HostMemory(ByteCount limit)
@@ -26,6 +26,9 @@ public sealed class HostMemory(ByteCount limit)
 
     /// <summary>Bytes that can still be allocated.</summary>
     internal long Free => Limit.Bytes - _used;
+
+    /// <summary>An equal part of <see cref="Free"/> for each container.</summary>
+    internal long FreePerContainer => Free / _containers.Count;
 
     /// <summary>Reserves what a container allocates before its first transaction. Containers reserve in deployment order.</summary>
     /// <returns>False when it does not fit beside earlier containers; nothing is reserved then.</returns>

@@ -33,6 +33,7 @@ internal sealed class ModelledStores : INodeStores
         _log = new VirtualLogStore(hardware.Disk, hardware.OnDisk, settings.IsValidator ? parts.Bodies : new StoredBodies())
         {
             Writer = hardware.LogWriter,
+            Reader = hardware.LogReader,
             DiskFailed = diskFailed,
             Cache = _state.Cache,
             BodyStored = body => parts.Recorder.On(new BodyDurable(_self, body)),

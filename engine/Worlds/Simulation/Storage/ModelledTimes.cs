@@ -1,3 +1,4 @@
+using Aurigraph.Ordering.Batches;
 using Aurigraph.Simulation.Files;
 using Aurigraph.Simulation.Threads;
 using Aurigraph.Simulation.Time;
@@ -9,8 +10,24 @@ namespace Aurigraph.Simulation.Storage;
 /// <remarks>Not modelled: the further syncs with which a segment begins, and the time of a start.</remarks>
 internal sealed class ModelledTimes(StoreHardware hardware) : IStoreTimes
 {
+    private readonly Dictionary<BatchId, LogExtent> _bodies = [];
+    private long _bodyBytes;
+    private LogExtent[] _nextRead = [];
+
     /// <summary>Bytes that were given to the archive so far.</summary>
     public long ArchivedBytes { get; private set; }
+
+    /// <summary>The log is given a body.</summary>
+    public void OnWritten(BatchReference body)
+    {
+        var extent = new LogExtent(_bodyBytes, body.Bytes);
+        (_bodies[body.Id], _bodyBytes) = (extent, extent.End);
+        hardware.LogReader.OnWritten(extent);
+    }
+
+    /// <summary>Names the bodies of the next read of the log. A body that the log never got takes no time.</summary>
+    public void AnnounceRead(IEnumerable<BatchReference> bodies) =>
+        _nextRead = [.. bodies.Select(body => _bodies.GetValueOrDefault(body.Id))];
 
     /// <inheritdoc/>
     public void Write(StoreThread thread, IQueuedWrite write, IKernelEvent done)
@@ -33,7 +50,9 @@ internal sealed class ModelledTimes(StoreHardware hardware) : IStoreTimes
     /// <inheritdoc/>
     public void Read(StoreThread thread, long amount, IKernelEvent done)
     {
-        if (thread != StoreThread.AccountReader)
+        if (thread == StoreThread.LogReader)
+            hardware.LogReader.Read(_nextRead, done);
+        else if (thread != StoreThread.AccountReader)
             hardware.Disk.Read(hardware.OnDisk, amount, done);
         else if (hardware.State.Reader.LookUpAccounts(amount, done))
             done.Fire(0);

@@ -9,5 +9,6 @@ namespace Aurigraph.Simulation.Storage;
 /// <param name="LogWriter">The thread that writes the log; null if writes go to the disk at once and cost no CPU time.</param>
 /// <param name="ArchiveWriter">The same for the archive.</param>
 /// <param name="State">The model of the state store.</param>
+/// <param name="LogReader">The thread that reads the log.</param>
 internal sealed record StoreHardware(
-    VirtualDisk Disk, int OnDisk, WriterThread? LogWriter, WriterThread? ArchiveWriter, VirtualStateStore State);
+    VirtualDisk Disk, int OnDisk, WriterThread? LogWriter, WriterThread? ArchiveWriter, VirtualStateStore State, LogReader LogReader);

@@ -9,6 +9,7 @@ internal sealed class StoredBodies
 {
     private readonly Dictionary<BatchId, Row> _rows = [];
     private int _disks;
+    private long _writtenBytes;
 
     /// <summary>The number of bodies that are on any disk.</summary>
     public int Count => _rows.Count;
@@ -19,7 +20,7 @@ internal sealed class StoredBodies
     /// <summary>Stores a body on a disk. Returns false if it is already there.</summary>
     public bool TryAdd(int disk, BatchReference reference)
     {
-        Row row = CollectionsMarshal.GetValueRefOrAddDefault(_rows, reference.Id, out _) ??= new Row(reference);
+        Row row = CollectionsMarshal.GetValueRefOrAddDefault(_rows, reference.Id, out _) ??= NewRow(reference);
         if (row.IsOn(disk))
             return false;
         if (disk >= row.Uses.Length)
@@ -38,6 +39,9 @@ internal sealed class StoredBodies
             row.Body = new BatchBody(reference, Payload.Described(reference.Bytes));
         return row.Body;
     }
+
+    /// <summary>Where a stored body lies. All logs are taken to have their bodies in the order in which any disk first got them.</summary>
+    public LogExtent ExtentOf(BatchReference stored) => new(_rows[stored.Id].Offset, stored.Bytes);
 
     /// <summary>Changes the number of entries on a disk that refer to a body, if it is there.</summary>
     /// <returns>Whether the body is there and is left without an entry.</returns>
@@ -74,12 +78,21 @@ internal sealed class StoredBodies
 
     private Row? Find(int disk, BatchId id) => _rows.TryGetValue(id, out Row? row) && row.IsOn(disk) ? row : null;
 
-    private sealed class Row(BatchReference reference)
+    private Row NewRow(BatchReference reference)
+    {
+        var row = new Row(reference, _writtenBytes);
+        _writtenBytes += reference.Bytes;
+        return row;
+    }
+
+    private sealed class Row(BatchReference reference, long offset)
     {
         // For each disk: 0 without the body, otherwise 1 plus the number of entries that refer to it.
         public int[] Uses = [];
 
         public BatchReference Reference { get; } = reference;
+
+        public long Offset { get; } = offset;
 
         public BatchBody? Body { get; set; }
 

@@ -126,7 +126,7 @@ internal sealed class StoresOnFiles : INodeStores
             BodyReportingLog.ReportFound(_storage!, State.Recover()?.Applied ?? LogIndex.Zero, settings.Self, _world.Recorder);
         NodePorts own = ports with
         {
-            Log = new BodyReportingLog(Log, settings.Self, ports.Probe, _world.Actors),
+            Log = new BodyReportingLog(new TimedLog(Log, _times), settings.Self, ports.Probe, _world.Actors),
             Probe = _feed is null ? ports.Probe : new ProbeChain(ports.Probe, _feed),
             Peers = ports.Peers! with { Folder = _files, Archive = _feed is null ? null : new ArchiveContent(_feed) },
         };

@@ -49,6 +49,9 @@ internal sealed class VirtualLogStore(VirtualDisk disk, int node, StoredBodies b
     /// <summary>The thread that writes; null if writes go to the disk at once and cost no CPU time.</summary>
     public WriterThread? Writer { get; init; }
 
+    /// <summary>The thread that reads through the page cache; null if every read goes to the disk.</summary>
+    public LogReader? Reader { get; init; }
+
     /// <summary>Called when a request fails.</summary>
     public Action? DiskFailed { get; init; }
 
@@ -187,7 +190,11 @@ internal sealed class VirtualLogStore(VirtualDisk disk, int node, StoredBodies b
             if (bodies.Read(_self, reference) is { } body)
                 found.Add(body);
         }
-        disk.Read(node, found.Sum(b => b.Reference.Bytes), new BodiesRead(found, replyTo, completion));
+        var done = new BodiesRead(found, replyTo, completion);
+        if (Reader is { } reader)
+            reader.Read([.. found.Select(b => bodies.ExtentOf(b.Reference))], done);
+        else
+            disk.Read(node, found.Sum(b => b.Reference.Bytes), done);
     }
 
     /// <inheritdoc/>
@@ -243,9 +250,17 @@ internal sealed class VirtualLogStore(VirtualDisk disk, int node, StoredBodies b
     private void Store(BatchReference body)
     {
         // A body that is already stored is kept, because log entries may refer to it.
-        if (bodies.TryAdd(_self, body))
+        if (TryAdd(body))
             Cache?.Add(Undo(body.Id));
         BodyStored?.Invoke(body);
+    }
+
+    private bool TryAdd(BatchReference body)
+    {
+        if (!bodies.TryAdd(_self, body))
+            return false;
+        Reader?.OnWritten(bodies.ExtentOf(body));
+        return true;
     }
 
     private Action Undo(BatchId stored) => () => bodies.Remove(_self, stored);
@@ -279,7 +294,7 @@ internal sealed class VirtualLogStore(VirtualDisk disk, int node, StoredBodies b
         _entries.Add(entry);
         _checksums.Add(checksum);
         if (entry.Payload is BatchPayload { Body: { } carried })
-            bodies.TryAdd(_self, carried.Reference);
+            TryAdd(carried.Reference);
         CountName(entry, 1);
     }
 

@@ -4,6 +4,7 @@ using Aurigraph.Simulation.Cores;
 using Aurigraph.Simulation.Disk;
 using Aurigraph.Simulation.Memory;
 using Aurigraph.Simulation.Network;
+using Aurigraph.Simulation.Storage;
 using Aurigraph.Simulation.Threads;
 using Aurigraph.Simulation.Time;
 using Aurigraph.Units;
@@ -17,6 +18,7 @@ internal sealed class SimulatedContainer : IKernelEvent
     private readonly int _firstOnDisk;
     private readonly ByteCount _availableMemory;
     private readonly bool _hasStatedBudget;
+    private LogCache? _logCache;
 
     public SimulatedContainer(
         Kernel kernel, Container definition, ExperimentDefinition experiment, VirtualNetwork network, SimulatedHost? host,
@@ -91,6 +93,16 @@ internal sealed class SimulatedContainer : IKernelEvent
     /// <summary>The index of a node among those that share the disk.</summary>
     /// <param name="node">Index of the node within the container, from 0.</param>
     public int OnDisk(int node) => _firstOnDisk + node;
+
+    /// <summary>Creates the thread that reads the log of a node. All nodes of the container share one page cache.</summary>
+    /// <param name="node">Index of the node within the container, from 0.</param>
+    /// <param name="segmentBytes">The size of a segment; the same for all nodes.</param>
+    /// <param name="costs">A guess: copying from the cache takes as long as copying from a socket.</param>
+    public LogReader NewLogReader(int node, long segmentBytes, CostTable costs)
+    {
+        _logCache ??= new LogCache(LogCache.BlockBytesFor(segmentBytes), () => Memory.CacheRoom);
+        return new LogReader(Disk, OnDisk(node), _logCache, segmentBytes, costs.MessagePerByteNs);
+    }
 
     /// <summary>The container's memory at its peak. For a container that never started, the memory that it would have needed.</summary>
     public MemoryByAccount PeakMemory => LacksMemory ? FixedMemory(1) : Memory.Peak.Split;

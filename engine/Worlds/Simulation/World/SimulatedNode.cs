@@ -37,6 +37,7 @@ internal sealed class SimulatedNode : IOperationTarget
     private readonly Recorder _recorder;
     private readonly NodeSettings _settings;
     private readonly VirtualStateStore _state;
+    private readonly LogReader _logReader;
     private readonly SeededGenerator _generator;
     private readonly Func<IClientPort?> _clients;
     private readonly NodeThreads? _threads;
@@ -95,9 +96,12 @@ internal sealed class SimulatedNode : IOperationTarget
         {
             Cache = parts.Experiment.Storage.Sync == SyncMode.None ? new PageCache(parts.Kernel) : null,
         };
+        long segmentBytes = parts.Full is null ? DiskFootprint.SegmentBytes : _experiment.Simulation.SegmentSize.Bytes;
+        _logReader = container.NewLogReader(index, segmentBytes, _experiment.Costs);
         bool isSlim = settings.Self.Role == NodeRole.Slim;
         var hardware = new StoreHardware(
-            container.Disk, container.OnDisk(index), isSlim ? null : _threads?.Writer, isSlim ? _threads?.Writer : null, _state);
+            container.Disk, container.OnDisk(index), isSlim ? null : _threads?.Writer, isSlim ? _threads?.Writer : null, _state,
+            _logReader);
         Stores = parts.Full is { } full
             ? new StoresOnFiles(this, settings, hardware, full, _generator, OnDiskFailed)
             : new ModelledStores(settings, hardware, parts, _generator, OnDiskFailed);
@@ -272,6 +276,9 @@ internal sealed class SimulatedNode : IOperationTarget
         if (_threads is not null)
             Runtime.OnCrashed(_threads);
         Container.Disk.Cancel(Container.OnDisk(Index));
+        _logReader.Cancel();
+        if (disk is not (DiskAfterCrash.Kept or DiskAfterCrash.Torn))
+            _logReader.ClearCache();
         Container.Memory.Close(Index);
         _state.Close();
         _apply.Clear(_kernel.Now);
