@@ -61,8 +61,8 @@ internal static class ResourcePanels
         double[] times = [.. all[0].Rows.Select(r => r.Second + (r.Seconds / 2))];
         foreach ((string title, Func<ResourceSeries, ResourceRow, double> of) in Shares)
             yield return ByRole(title, TimeUnit.Share, times, all, (series, row) => of(series, row), ShareMin);
-        yield return ByRole(Lag, TimeUnit.Milliseconds, times, all, (_, row) => row.LagMs, 0);
         yield return Accounts(times, all);
+        yield return ByRole(Lag, TimeUnit.Milliseconds, times, all, (_, row) => row.LagMs, 0);
         yield return Phases(times, all);
         yield return ByRole("Work that waits for a core", TimeUnit.Number, times, all, (_, row) => row.CpuQueue, QueueMin);
         yield return ByRole("Operations that wait for the disk", TimeUnit.Number, times, all, (_, row) => row.DiskQueue, QueueMin);
