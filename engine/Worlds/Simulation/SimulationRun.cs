@@ -18,8 +18,8 @@ public static class SimulationRun
 {
     private static readonly Duration Step = Duration.FromMilliseconds(10);
 
-    /// <summary>Runs an experiment: the load, then a drain until nothing is in flight and all live nodes agree, or until the drain
-    /// limit.</summary>
+    /// <summary>Runs an experiment: the load, then a drain until nothing is in flight, all live nodes agree and no change of members is
+    /// pending, or until the drain limit.</summary>
     /// <param name="experiment">The experiment to run.</param>
     /// <param name="identity">Version and machine, copied into the result.</param>
     /// <param name="progress">Called after each slice of the load, and after each second of it with its figures; may be null.</param>
@@ -151,7 +151,7 @@ public static class SimulationRun
         // Nodes admit what they have just read, so that it counts as in flight.
         if (!Advance(world, world.Kernel.Now, cancellation))
             return false;
-        while (!world.IsQuiet && world.Kernel.Now < limit)
+        while ((!world.IsQuiet || world.Faults.AreMembersChanging) && world.Kernel.Now < limit)
         {
             if (!Advance(world, VirtualTime.Min(world.Kernel.Now + Step, limit), cancellation))
                 return false;

@@ -27,8 +27,9 @@ internal static class ScenarioKeys
         "Length of the measurement window.") { Default = "30s" };
     public const int UsualDrainSeconds = 10;
     public static readonly Key<Duration> Drain = new("drain", Quantities.Time,
-        "Longest time that a run continues after the load stops. It ends earlier once no transaction is in flight and all running " +
-        "nodes agree. A `batching.maxDelay` above 5s is added to the default.") { Default = $"{UsualDrainSeconds}s" };
+        "Longest time that a run continues after the load stops. It ends earlier once no transaction is in flight, all running " +
+        "nodes agree, and no change of members is pending. A `batching.maxDelay` above 5s is added to the default.")
+    { Default = $"{UsualDrainSeconds}s" };
 
     public static readonly Key<KeyValues> Deployment = new("deployment",
         new PartShape("deployments", "a deployment", DeploymentKeys.Group, DeploymentKeys.Name),

@@ -131,6 +131,25 @@ public sealed class MemberTests
             },
             iter: 12);
 
+    [Theory]
+    [InlineData("join: validator-4", 4)]
+    [InlineData("leave: validator-4", 3)]
+    [InlineData("leave: leader", 3)]
+    public void A_run_waits_for_a_change_that_begins_as_the_load_ends(string change, int voters)
+    {
+        RunResult result = Given.Result(Network(4, $"- {{ at: 8999ms, {change} }}"));
+        Assert.Equal(voters, result.Consensus.Voters);
+        AllIsThere(result, voters);
+    }
+
+    [Fact]
+    public void A_change_that_cannot_finish_ends_with_the_drain()
+    {
+        RunResult result = Given.Result(Network(4, "- { at: 8s, join: validator-4 }", "- { at: 8001ms, crash: validator-4 }"));
+        Assert.Equal(3, result.Consensus.Voters);
+        AllIsThere(result, up: 3);
+    }
+
     private static void AllIsThere(RunResult result, int up)
     {
         Assert.Equal(0, result.Throughput.Lost);

@@ -24,6 +24,19 @@ public sealed class WipedDiskTests
         AllIsThere(result, up: 3);
     }
 
+    [Theory]
+    [InlineData("- { at: 3740ms, crash: validator-2, restartAfter: 329ms, disk: wiped }",
+        "- { at: 4443ms, crash: validator-3, restartAfter: 700ms }")]
+    [InlineData("- { at: 5900ms, crash: validator-1, restartAfter: 90ms, disk: wiped }")]
+    [InlineData("- { at: 5900ms, crash: validator-2, restartAfter: 90ms, disk: wiped }")]
+    [InlineData("- { at: 5900ms, crash: validator-3, restartAfter: 90ms, disk: wiped }")]
+    public void A_run_waits_until_a_validator_that_is_back_without_its_disk_votes(params string[] faults)
+    {
+        RunResult result = Given.Result("seed: 613\n" + Network("duration: 5s", faults));
+        AllIsThere(result, up: 3);
+        Assert.Equal(3, result.Consensus.Voters);
+    }
+
     [Fact]
     public void The_same_disk_may_be_lost_repeatedly()
     {

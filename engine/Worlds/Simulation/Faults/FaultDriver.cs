@@ -46,6 +46,10 @@ internal sealed class FaultDriver
     /// <summary>The validator that a <c>slow</c> fault has hit, if that is the only fault so far; otherwise none.</summary>
     public NodeId Straggler { get; private set; }
 
+    /// <summary>Whether a validator has yet to join or leave, or runs without a vote because it has lost its disk.</summary>
+    public bool AreMembersChanging =>
+        _members.IsOpen || _members.TargetVoters.Except(_world.Recorder.Members.Counted).Any(n => _world.Find(n).IsUp);
+
     /// <summary>The faults that had an effect. Those still in force end at the given instant.</summary>
     public IReadOnlyList<FaultSpan> Spans(VirtualTime end) =>
         [.. _records.Spans(end).Concat(_members.Spans.Select(s => s with { EndMs = Math.Min(s.EndMs, end.Milliseconds) }))
