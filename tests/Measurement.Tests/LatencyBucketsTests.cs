@@ -10,6 +10,7 @@ public sealed class LatencyBucketsTests
         Gen.Select(Gen.Long[0, LatencyHistogram.Range.Nanoseconds], Gen.Int[0, 40], (v, s) => v >> s);
 
     [Fact]
+    [Trait("Category", "property")]
     public void Percentiles_equal_those_of_HdrHistogram() => Gen.Select(Latency, Gen.Long[1, 50]).Array[1, 200].Sample(samples =>
     {
         var ours = new LatencyHistogram();
@@ -24,6 +25,7 @@ public sealed class LatencyBucketsTests
     });
 
     [Fact]
+    [Trait("Category", "property")]
     public void Many_single_values_keep_their_percentiles_when_histograms_are_merged() => Latency.Array[1, 10_000].Sample(latencies =>
     {
         (LatencyHistogram ours, LatencyHistogram merged) = (new(), new());
@@ -39,6 +41,7 @@ public sealed class LatencyBucketsTests
     });
 
     [Fact]
+    [Trait("Category", "property")]
     public void A_group_counts_like_its_transactions() => Gen.Select(Latency, Gen.Long[0, 9_000].Array[1, 50]).Sample((wait, starts) =>
     {
         Array.Sort(starts);

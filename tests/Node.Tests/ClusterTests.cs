@@ -1,7 +1,6 @@
 using Aurigraph.Node.Ports;
 using Aurigraph.Node.Tests.Harness;
 using CsCheck;
-using RandomCases = Aurigraph.Consensus.Tests.Harness.RandomCases;
 
 namespace Aurigraph.Node.Tests;
 
@@ -101,10 +100,9 @@ public sealed class ClusterTests
     [Theory]
     [InlineData(DisseminationMode.Parallel)]
     [InlineData(DisseminationMode.Leader)]
+    [Trait("Category", "property")]
     public void Whatever_crashes_is_lost_or_refused_safety_holds_and_everything_becomes_final(DisseminationMode dissemination) =>
-        RandomCases.Check(
-            Gen.Select(Gen.Int[0, 11], Gen.Int[0, Members.Length - 1], Gen.Int[1, 900]).Array[1, 40].Select(Gen.ULong),
-            count: 50,
+        Gen.Select(Gen.Int[0, 11], Gen.Int[0, Members.Length - 1], Gen.Int[1, 900]).Array[1, 40].Select(Gen.ULong).Sample(
             tried =>
             {
                 ((int, int, int)[] steps, ulong seed) = tried;
@@ -128,6 +126,7 @@ public sealed class ClusterTests
                 foreach (NodeId validator in Members.Where(m => m.Role == NodeRole.Validator))
                     Assert.Equal(0, cluster.Held(validator, MemoryAccount.Bodies));
             },
+            iter: 50,
             print: tried => $"seed {tried.Item2}: {string.Join(", ", tried.Item1)}");
 
     [Fact]

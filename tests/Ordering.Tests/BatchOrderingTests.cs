@@ -13,18 +13,22 @@ public sealed class BatchOrderingTests
     private static readonly Gen<(int What, int Choice)[]> Schedules = Gen.Select(Gen.Int[0, 99], Gen.Int[0, 9999]).Array[100, 600];
 
     [Fact]
+    [Trait("Category", "property")]
     public void With_bodies_from_their_origins_every_schedule_keeps_the_rules_and_applies_everything() =>
         Schedules.Sample(schedule => Run(schedule, DisseminationMode.Parallel, maxInFlight: 0), iter: 200);
 
     [Fact]
+    [Trait("Category", "property")]
     public void With_bodies_that_wait_for_their_entries_every_schedule_keeps_the_rules_and_applies_everything() =>
         Schedules.Sample(schedule => Run(schedule, DisseminationMode.Parallel, maxInFlight: 0, defers: true), iter: 200);
 
     [Fact]
+    [Trait("Category", "property")]
     public void With_bodies_from_the_leader_every_schedule_keeps_the_rules_and_applies_everything() =>
         Schedules.Sample(schedule => Run(schedule, DisseminationMode.Leader, maxInFlight: 0), iter: 200);
 
     [Fact]
+    [Trait("Category", "property")]
     public void With_a_limit_on_transactions_in_flight_every_schedule_keeps_the_rules_and_applies_everything() =>
         Schedules.Sample(schedule => Run(schedule, DisseminationMode.Parallel, maxInFlight: 30), iter: 200);
 

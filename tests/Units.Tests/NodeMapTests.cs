@@ -8,6 +8,7 @@ public sealed class NodeMapTests
         Gen.Select(Gen.Enum<NodeRole>(), Gen.OneOf(Gen.Int[1, 40], Gen.Int[1, 0xFF_FFFF]), (role, number) => new NodeId(role, number));
 
     [Fact]
+    [Trait("Category", "property")]
     public void It_behaves_like_a_sorted_dictionary() => Gen.Select(Node, Gen.Int).Array[0, 300].Sample(changes =>
     {
         var map = new NodeMap<int>();

@@ -19,22 +19,27 @@ public class DrawnHistoryTests
         }, iter: 2_000);
 
     [Fact]
+    [Trait("Category", "property")]
     public void On_registers_the_verdict_matches_an_exhaustive_search() => AgreesWithEveryOrder(Register.Model, RandomHistories.OfRegister);
 
     [Fact]
     [Trait("Category", "slow")]
+    [Trait("Category", "property")]
     public void On_keys_the_verdict_matches_an_exhaustive_search_over_all_keys_together() =>
         AgreesWithEveryOrder(KeyValue.Model, RandomHistories.OfKeys);
 
     [Fact]
     [Trait("Category", "slow")]
+    [Trait("Category", "property")]
     public void On_lists_the_verdict_matches_an_exhaustive_search() => AgreesWithEveryOrder(AppendList.Model, RandomHistories.OfList);
 
     [Fact]
     [Trait("Category", "slow")]
+    [Trait("Category", "property")]
     public void On_sets_the_verdict_matches_an_exhaustive_search() => AgreesWithEveryOrder(GrowingSet.Model, RandomHistories.OfSet);
 
     [Fact]
+    [Trait("Category", "property")]
     public void On_locks_the_verdict_matches_an_exhaustive_search() => AgreesWithEveryOrder(ExclusiveLock.Model, RandomHistories.OfLock);
 
     [Fact]

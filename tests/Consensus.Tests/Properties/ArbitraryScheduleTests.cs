@@ -26,12 +26,11 @@ public sealed class ArbitraryScheduleTests(ITestOutputHelper output)
             new Case(voters, learners, rule, preVote && !storm, checkQuorum && !storm, inflight, storm, spares, events.Steps, events.Seed));
 
     [Fact]
+    [Trait("Category", "property")]
     public void Safety_holds_under_arbitrary_schedules_and_progress_resumes_when_they_end()
     {
         long runs = 0, elections = 0, committed = 0, truncations = 0, restores = 0, answers = 0, changes = 0;
-        RandomCases.Check(
-            Cases,
-            count: 2_000,
+        Cases.Sample(
             tried =>
             {
                 SafetyChecker checker = Run(tried);
@@ -43,6 +42,7 @@ public sealed class ArbitraryScheduleTests(ITestOutputHelper output)
                 Interlocked.Add(ref answers, checker.Answers);
                 Interlocked.Add(ref changes, checker.Changes);
             },
+            iter: 2_000,
             print: tried => tried.ToString());
         output.WriteLine(
             $"{runs} schedules: {elections} elections, {committed} entries committed, {truncations} truncations, " +

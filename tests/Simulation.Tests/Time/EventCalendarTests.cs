@@ -10,6 +10,7 @@ public sealed class EventCalendarTests
         Gen.OneOf(Gen.Long[0, 3], Gen.Long[0, 600], Gen.Long[8_387_000, 8_390_000], Gen.Long[0, 30_000_000]);
 
     [Fact]
+    [Trait("Category", "property")]
     public void Events_leave_in_the_order_of_a_priority_queue() =>
         Gen.Select(Delay.Array[0, 60], Gen.Int[0, 80]).Array[1, 40].Sample(rounds =>
         {

@@ -6,6 +6,7 @@ namespace Aurigraph.Storage.Tests.Logs;
 public sealed class SegmentUsesTests
 {
     [Fact]
+    [Trait("Category", "property")]
     public void The_first_segment_is_the_oldest_in_use() => Gen.Select(Gen.Bool, Gen.Long[1, 6]).Array[0, 60].Sample(steps =>
     {
         var uses = new SegmentUses();

@@ -10,6 +10,7 @@ public sealed class ArrivalClockTests
     [Theory]
     [InlineData(ArrivalProcess.Constant)]
     [InlineData(ArrivalProcess.Poisson)]
+    [Trait("Category", "property")]
     public void Groups_have_the_same_due_times_as_single_arrivals(ArrivalProcess process) =>
         Gen.Select(Gen.Int[0, 2].Select(i => i * 150.0).Array[2, 8], Gen.Int[1, 1_500], Gen.ULong).Sample((rates, spanMs, seed) =>
         {
@@ -29,6 +30,7 @@ public sealed class ArrivalClockTests
         });
 
     [Fact]
+    [Trait("Category", "property")]
     public void Skipping_leaves_out_the_arrivals_before_an_instant_and_no_others() =>
         Gen.Select(Gen.Int[0, 2].Select(i => i * 150.0).Array[2, 8], Gen.Int[0, 8_000]).Sample((rates, ms) =>
         {
