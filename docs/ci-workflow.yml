@@ -12,9 +12,11 @@ permissions:
 jobs:
   tests:
     runs-on: ubuntu-latest
-    timeout-minutes: 60
+    timeout-minutes: 90
     steps:
       - uses: actions/checkout@v4
+        with:
+          fetch-depth: 0   # one test upgrades a network from the previous release, which is built from the history
       - uses: actions/setup-dotnet@v4
         with:
           global-json-file: global.json

@@ -9,15 +9,20 @@ public sealed class CampaignTests
 {
     private static readonly TimeSpan Unlimited = Timeout.InfiniteTimeSpan;
 
-    /// <summary>Part of every build. Longer campaigns are run with the command <c>fuzz</c>.</summary>
+    [Fact]
+    [Trait("Category", "slow")]
+    [Trait("Suite", "promises")]
+    public void The_first_200_seeds_break_no_property() =>
+        AssertPassed(200, new Campaign(RandomScenario.Read, Environment.ProcessorCount).Run(1, 200, Unlimited));
+
+    /// <summary>Enough seeds to reach every rare path. Longer campaigns are run with the command <c>fuzz</c>.</summary>
     [Fact]
     [Trait("Category", "slow")]
     public void Random_scenarios_with_random_faults_break_no_property_and_recover()
     {
         CampaignResult result = new Campaign(RandomScenario.Read, Environment.ProcessorCount).Run(1, 1_000, Unlimited);
 
-        Assert.Equal([], result.Failures.Select(f => $"seed {f.First.Seed}: {f.First.Finding!.Message}"));
-        Assert.Equal(1_000, result.Seeds);
+        AssertPassed(1_000, result);
         Assert.True(result.Resumptions.AreUsuallyQuick(result.Seeds), result.Resumptions.ToString());
         string[] reached = ["leader elected", "log truncated", "log replaced by snapshot", "members adopted", "new disk generation",
             "snapshot restored"];
@@ -31,12 +36,12 @@ public sealed class CampaignTests
     [InlineData(304_518)] // Such batches alternate with small operations.
     [InlineData(309_430)] // An entry is applied between the arrival of a snapshot and its restoring.
     [Trait("Category", "slow")]
+    [Trait("Suite", "promises")]
     public void Rare_schedules_break_no_property(int seed)
     {
         CampaignResult result = new Campaign(RandomScenario.ReadSizes, 1).Run((ulong)seed, (ulong)seed, Unlimited);
 
-        Assert.Equal(1, result.Seeds);
-        Assert.Equal([], result.Failures.Select(f => f.First.Finding!.Message));
+        AssertPassed(1, result);
     }
 
     [Fact]
@@ -45,6 +50,8 @@ public sealed class CampaignTests
         CampaignResult one = new Campaign(RandomScenario.Read, 1).Run(1, 12, Unlimited);
         CampaignResult many = new Campaign(RandomScenario.Read, 4).Run(1, 12, Unlimited);
 
+        AssertPassed(12, one);
+        AssertPassed(12, many);
         Assert.Equal(one.Coverage.Counts, many.Coverage.Counts);
         Assert.Equal(one.Resumptions, many.Resumptions);
         Assert.Equal(one.VirtualSeconds, many.VirtualSeconds, 6);
@@ -88,5 +95,12 @@ public sealed class CampaignTests
         Assert.Equal(invalid.Errors[0].ToString(), result.SkipReason);
         Assert.Contains(TerminalWriter.Lines(CampaignReport.Of(result, [], Caveats.None)), l =>
             l.Contains("skipped   2 seeds", StringComparison.Ordinal));
+    }
+
+    private static void AssertPassed(int seeds, CampaignResult result)
+    {
+        Assert.True(result.Failures.Count == 0,
+            string.Join('\n', result.Failures.Select(f => $"seed {f.First.Seed}: {f.First.Finding!.Message}")));
+        Assert.Equal(seeds, result.Seeds);
     }
 }

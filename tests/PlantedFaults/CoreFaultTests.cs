@@ -6,6 +6,7 @@ using Xunit.Abstractions;
 namespace Aurigraph.PlantedFaults.Tests;
 
 /// <summary>The safety checkers find every fault planted in the consensus core.</summary>
+[Trait("Category", "slow")]
 public sealed class CoreFaultTests(ITestOutputHelper output)
 {
     private const ulong Seeds = 1000;

@@ -5,6 +5,7 @@ using Xunit.Abstractions;
 namespace Aurigraph.PlantedFaults.Tests;
 
 /// <summary>The command <c>fuzz</c> finds faults that the other trials do not reach.</summary>
+[Trait("Category", "slow")]
 public sealed class FuzzFaultTests(ITestOutputHelper output)
 {
     private const ulong Seeds = 500;

@@ -6,6 +6,7 @@ using Xunit.Abstractions;
 namespace Aurigraph.PlantedFaults.Tests;
 
 /// <summary>The safety checkers find every fault planted in the actors of a node.</summary>
+[Trait("Category", "slow")]
 public sealed class NodeFaultTests(ITestOutputHelper output)
 {
     private const ulong Seeds = 100;

@@ -6,6 +6,7 @@ using Xunit.Abstractions;
 namespace Aurigraph.PlantedFaults.Tests;
 
 /// <summary>The safety checkers find transactions that take effect twice.</summary>
+[Trait("Category", "slow")]
 public sealed class RepeatFaultTests(ITestOutputHelper output)
 {
     private const ulong Seeds = 40;

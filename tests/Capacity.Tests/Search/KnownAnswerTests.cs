@@ -5,6 +5,7 @@ namespace Aurigraph.Capacity.Tests.Search;
 
 /// <summary>Scenarios whose answer follows from arithmetic: the knee is found within 3 %, with the right bottleneck.</summary>
 [Trait("Category", "slow")]
+[Trait("Suite", "promises")]
 public sealed class KnownAnswerTests
 {
     private const string Wan =

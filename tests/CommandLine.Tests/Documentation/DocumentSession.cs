@@ -10,12 +10,13 @@ internal static class DocumentSession
     private static readonly TimeSpan Deadline = TimeSpan.FromHours(1);
     private static readonly string[] Copied = ["samples", "scenarios/catalog", "scenarios/validation", "tests/Conformance.Tests/Cases"];
 
-    /// <summary>Whether a session runs the block. A long one always runs if its output is shown, to keep that current.</summary>
+    /// <summary>Whether the tests run the block. A long one always runs if its output is shown, to keep that current.</summary>
     public static bool Runs(CodeBlock block, bool withLong) => block.Is("long")
         ? withLong || block.HasShownOutput
         : !block.Is("manual") && !block.Is("syntax") && block.Commands.Any(c => !c.NeedsOthers);
 
-    public static async Task FollowAsync(string document, bool withLong)
+    /// <summary>Saves the files that a document shows, and runs the chosen blocks.</summary>
+    public static async Task FollowAsync(string document, Func<CodeBlock, bool> isChosen)
     {
         using var folder = new ScenarioFolder();
         foreach (string file in Copied.SelectMany(f => RepositoryFolder.Files(f, "*")))
@@ -29,7 +30,7 @@ internal static class DocumentSession
             if (block.FileName is { } name)
                 await SaveAsync(block, name, folder, $"{document}:{block.Start}");
             else if (!block.Is("output"))
-                output = Runs(block, withLong) ? await RunAsync(block, folder, $"{document}:{block.Start}") : null;
+                output = isChosen(block) ? await RunAsync(block, folder, $"{document}:{block.Start}") : null;
             else if (output is not null)
                 Compare(document, block, output);
         }

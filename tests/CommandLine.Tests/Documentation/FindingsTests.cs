@@ -13,6 +13,7 @@ public sealed class FindingsTests
 
     [Fact]
     [Trait("Category", "slow")]
+    [Trait("Suite", "promises")]
     public async Task The_manual_and_the_catalog_have_the_findings_of_the_study_of_the_options()
     {
         using var folder = new ScenarioFolder();

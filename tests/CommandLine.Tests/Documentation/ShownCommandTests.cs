@@ -8,13 +8,22 @@ public sealed class ShownCommandTests
     private static readonly bool WithLong = Environment.GetEnvironmentVariable("AURIGRAPH_LONG_EXAMPLES") == "1";
     private static readonly IReadOnlyList<string> Documents = RepositoryFolder.Files("", "*.md");
 
-    public static TheoryData<string> WithExamples =>
-        [.. Documents.Where(d => CodeBlock.In(d).Any(b => b.IsScenario || DocumentSession.Runs(b, WithLong)))];
+    public static TheoryData<string> WithShortExamples => [.. Documents.Where(d => CodeBlock.In(d).Any(b => b.IsScenario || IsShort(b)))];
+
+    public static TheoryData<string> WithLongExamples => [.. Documents.Where(d => CodeBlock.In(d).Any(IsLong))];
 
     [Theory]
-    [MemberData(nameof(WithExamples))]
+    [MemberData(nameof(WithShortExamples))]
     [Trait("Category", "slow")]
-    public Task Commands_end_and_print_as_shown(string document) => DocumentSession.FollowAsync(document, WithLong);
+    [Trait("Suite", "promises")]
+    public Task Short_commands_end_and_print_as_shown(string document) => DocumentSession.FollowAsync(document, IsShort);
+
+    /// <summary>The short commands run too, because the long ones may need their files.</summary>
+    [Theory]
+    [MemberData(nameof(WithLongExamples))]
+    [Trait("Category", "slow")]
+    public Task Long_commands_end_and_print_as_shown(string document) =>
+        DocumentSession.FollowAsync(document, block => IsShort(block) || IsLong(block));
 
     [Fact]
     public void Every_command_in_a_block_parses() => Assert.All(Documents, document => Assert.All(CodeBlock.In(document), block =>
@@ -78,4 +87,8 @@ public sealed class ShownCommandTests
     [InlineData("carried 4.98K", null)]
     public void Shown_output_gets_new_numbers_but_must_keep_its_words_and_order(string shown, string? renewed) =>
         Assert.Equal(renewed?.Split('|'), ShownOutput.Renewed(shown.Split('|'), "carried 4.98K TPS\nfinal\n  lost   0\n"));
+
+    private static bool IsShort(CodeBlock block) => !block.Is("long") && DocumentSession.Runs(block, WithLong);
+
+    private static bool IsLong(CodeBlock block) => block.Is("long") && DocumentSession.Runs(block, WithLong);
 }

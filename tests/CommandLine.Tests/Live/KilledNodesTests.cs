@@ -6,6 +6,7 @@ namespace Aurigraph.CommandLine.Tests.Live;
 
 /// <summary>Live runs with one process per node in which some or all of them are killed.</summary>
 [Trait("Category", "live")]
+[Trait("Suite", "promises")]
 [Collection(LiveCollection.Name)]
 public sealed class KilledNodesTests
 {

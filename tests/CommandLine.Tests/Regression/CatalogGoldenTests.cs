@@ -4,6 +4,7 @@ namespace Aurigraph.CommandLine.Tests.Regression;
 
 /// <summary>Catalog scenarios and samples reproduce their golden files to the last event.</summary>
 [Trait("Category", "slow")]
+[Trait("Suite", "promises")]
 public class CatalogGoldenTests
 {
     public static TheoryData<string> Recorded()

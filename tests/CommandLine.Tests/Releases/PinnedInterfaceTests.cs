@@ -29,6 +29,7 @@ public sealed class PinnedInterfaceTests
         [
             .. Symbols(root, "aurigraph-sim"),
             .. typeof(ExitCode).GetFields().Select(f => $"exit code {f.GetValue(null)}: {f.Name}"),
+            .. SchemaKeys.All(),
             .. await ResultFields.AllAsync(),
             .. NodeRoutes().Select(route => $"route of node: {route}"),
             .. (await ExplorerRoutesAsync()).Select(route => $"route of serve: {route}"),

@@ -55,8 +55,7 @@ internal sealed partial class MutableProject
         foreach (IGrouping<string, Edit> edits in EditsOf(mutant).GroupBy(e => e.File))
         {
             SyntaxTree tree = _trees.GetValueOrDefault(edits.Key) ?? throw Outdated(mutant, $"{_project} has no file {edits.Key}");
-            changed = changed.ReplaceSyntaxTree(tree, Parse(edits.Aggregate(tree.ToString(), (text, edit) => Apply(mutant, text, edit)),
-                tree.FilePath));
+            changed = changed.ReplaceSyntaxTree(tree, Parse(Edited(tree.ToString(), mutant, edits), tree.FilePath));
         }
         using var image = new MemoryStream();
         EmitResult result = changed.Emit(image);
@@ -65,6 +64,11 @@ internal sealed partial class MutableProject
             : throw Outdated(mutant,
                 "it does not compile: " + string.Join("; ", result.Diagnostics.Where(d => d.Severity == DiagnosticSeverity.Error).Take(3)));
     }
+
+    /// <summary>Returns the text of a file after a mutant's changes to it.</summary>
+    /// <exception cref="InvalidOperationException">A text to replace does not occur exactly once.</exception>
+    public static string Edited(string source, Mutant mutant, IEnumerable<Edit> edits) =>
+        edits.Aggregate(source, (text, edit) => Apply(mutant, text, edit));
 
     private IEnumerable<Edit> EditsOf(Mutant mutant) => mutant.Edits.Where(e => (e.Project ?? mutant.Project) == _project);
 

@@ -22,6 +22,7 @@ public sealed class ReportInBrowserTests : IDisposable
 
     [RequiresTheory(typeof(BrowserScript))]
     [InlineData("samples/leader-crash.yaml")]
+    [Trait("Suite", "promises")]
     public void Charts_answer_to_pointer_keys_and_touch_and_have_a_table_without_scripts(string scenario) =>
         BrowserScript.Run("charts.test.mjs", Report(scenario));
 

@@ -6,6 +6,7 @@ namespace Aurigraph.Simulation.Tests.World;
 /// <summary>Saturation throughput of networks in which all but one resource is free: 250 B transactions, 10 Gb/s NICs. The limit is B / (8
 /// s copies), see tests/Laws/README.md.</summary>
 [Trait("Category", "slow")]
+[Trait("Suite", "promises")]
 public sealed class CapacityLawTests
 {
     [Theory]

@@ -6,6 +6,7 @@ namespace Aurigraph.Simulation.Tests.World;
 
 /// <summary>Runs with crashed, slow and partitioned nodes.</summary>
 [Trait("Category", "slow")]
+[Trait("Suite", "promises")]
 public sealed class FaultTests
 {
     [Fact]

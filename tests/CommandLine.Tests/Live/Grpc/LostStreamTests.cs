@@ -8,6 +8,7 @@ namespace Aurigraph.CommandLine.Tests.Live.Grpc;
 
 /// <summary>The sample client, which follows the recipe of docs/guide/clients.md, while its node is killed.</summary>
 [Trait("Category", "live")]
+[Trait("Suite", "promises")]
 [Collection(LiveCollection.Name)]
 public sealed class LostStreamTests
 {
