@@ -64,6 +64,12 @@ public sealed class CheApproximationTests
                 return skewed >= flat - 1e-3 && mixed <= skewed + 1e-9;
             }, iter: 200);
 
+    [Theory]
+    [InlineData(0.01)]
+    [InlineData(0.0001)]
+    public void A_cache_smaller_than_a_block_hits_by_its_share_if_accounts_are_almost_equally_popular(double share) =>
+        Assert.Equal(share, CheApproximation.HitRatio(new AccountPopularity(269, 0.01), accountsPerBlock: 14, share), share / 100);
+
     [Fact]
     public void Invalid_values_are_rejected()
     {

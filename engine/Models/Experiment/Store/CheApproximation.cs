@@ -44,7 +44,8 @@ public static class CheApproximation
         // This ends: over time every account is read, so the share of absent blocks approaches 0.
         while (IsShort(high) && double.IsFinite(high))
             high *= 2;
-        double low = high / 2;
+        // A cache that is smaller than one block keeps it for less than one read.
+        double low = high > 1 ? high / 2 : 0;
         for (int i = 0; i < Halvings; i++)
         {
             double middle = low + ((high - low) / 2);
