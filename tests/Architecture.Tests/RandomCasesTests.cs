@@ -37,7 +37,7 @@ public sealed class RandomCasesTests
     public void A_predicate_that_is_false_fails() => Assert.Throws<XunitException>(() => Numbers.Sample(long.IsNegative));
 
     [Fact]
-    public Task A_task_that_fails_after_its_start_fails_the_property() => Assert.ThrowsAsync<XunitException>(() =>
+    public async Task A_task_that_fails_after_its_start_fails_the_property() => await Assert.ThrowsAsync<XunitException>(() =>
         Gen.Select(Numbers, Numbers).SampleAsync(async (first, second) =>
         {
             await Task.Yield();

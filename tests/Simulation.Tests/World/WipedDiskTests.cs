@@ -61,9 +61,11 @@ public sealed class WipedDiskTests
             (wiped, at, restart, other, after, seed) =>
             {
                 int dies = 1 + ((wiped + other - 1) % 3);
-                RunResult result = Given.Result($"seed: {seed}\n" + Network("duration: 5s",
+                int diesAt = at + restart + after;
+                // A run does not wait for a node that is down. With its warm-up, this one lasts for a second after the last crash.
+                RunResult result = Given.Result($"seed: {seed}\n" + Network($"duration: {Math.Max(5_000, diesAt)}ms",
                     $"- {{ at: {at}ms, crash: validator-{wiped}, restartAfter: {restart}ms, disk: wiped }}",
-                    $"- {{ at: {at + restart + after}ms, crash: validator-{dies}, restartAfter: 700ms }}"));
+                    $"- {{ at: {diesAt}ms, crash: validator-{dies}, restartAfter: 700ms }}"));
                 AllIsThere(result, up: 3);
                 Assert.Equal(3, result.Consensus.Voters);
             },
