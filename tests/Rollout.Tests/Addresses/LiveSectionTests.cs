@@ -36,6 +36,10 @@ public sealed class LiveSectionTests
     }
 
     [Fact]
+    public void Streams_keep_their_greatest_age() => Assert.Contains("\n  maxStreamAge: 10min\n",
+        LiveSection.Put("name: x\nlive:\n  maxStreamAge: 10min\n", Mine, [], LiveServices.None), StringComparison.Ordinal);
+
+    [Fact]
     public void Nodes_stay_held_at_their_protocol_version() => Assert.Contains("\n  protocolVersion: 3\n",
         LiveSection.Put("name: x\nlive:\n  protocolVersion: 3\n", Mine, [], LiveServices.None), StringComparison.Ordinal);
 

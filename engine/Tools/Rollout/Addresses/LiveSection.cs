@@ -9,6 +9,7 @@ internal static class LiveSection
 {
     private const string Head = "live:";
     private const string HeldVersion = "  protocolVersion: ";
+    private const string StreamAge = "  maxStreamAge: ";
 
     // In the combined file, nodes listen on all interfaces of their container, which only the network of the rollout can reach.
     private const string Everywhere = "0.0.0.0";
@@ -28,7 +29,8 @@ internal static class LiveSection
             [.. addresses.Select(address => new Pairs { ["node"] = address.Node.ToString(), ["at"] = address.Text })]);
         // Nodes that are not held at their version move on, and an upgrade could not be taken back.
         IEnumerable<string> held = resolvedYaml.ReplaceLineEndings("\n").Split('\n')
-            .Where(line => line.StartsWith(HeldVersion, StringComparison.Ordinal)).Select(line => line + "\n");
+            .Where(line => line.StartsWith(HeldVersion, StringComparison.Ordinal) || line.StartsWith(StreamAge, StringComparison.Ordinal))
+            .Select(line => line + "\n");
         return Without(resolvedYaml) + YamlText.ForScenario(new Scenario(live)) + string.Concat(held);
     }
 

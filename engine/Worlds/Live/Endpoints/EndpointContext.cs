@@ -55,9 +55,6 @@ internal sealed class EndpointContext : IDisposable
     /// <summary>The port that gRPC listens on; null while it does not.</summary>
     public int? GrpcPort { get; set; }
 
-    /// <summary>Whether a gateway has ever checked the node's readiness.</summary>
-    public bool HasGateway { get; set; }
-
     /// <summary>Counts connections and requests that were refused before a handler saw them.</summary>
     public EndpointRefusals Refusals { get; } = new();
 

@@ -1,5 +1,4 @@
 using System.Text.Json.Nodes;
-using Aurigraph.Experiment;
 using Aurigraph.Live.Endpoints.Replies;
 using Aurigraph.Live.Endpoints.Serving;
 using Aurigraph.Live.Nodes;
@@ -13,12 +12,7 @@ internal static class HealthEndpoints
     public static void Map(RouteTable routes, EndpointContext context)
     {
         routes.MapGet("/q/health/live", http => SendAsync(http, Alive(context.View)));
-        routes.MapGet("/q/health/ready", http =>
-        {
-            if (http.Request.Headers.ContainsKey(ClientTraffic.GatewayHeader))
-                context.HasGateway = true;
-            return SendAsync(http, Ready(context.View));
-        });
+        routes.MapGet("/q/health/ready", http => SendAsync(http, Ready(context.View)));
         routes.MapGet("/q/health", http =>
         {
             NodeResources resources = context.View.ReadResources();
