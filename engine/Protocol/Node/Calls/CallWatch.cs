@@ -74,7 +74,7 @@ public sealed class CallWatch : IChore
         foreach ((int lane, RunningCall call) in _slots.Select(slot => slot.Call).Index().Where(running => running.Item != default))
         {
             _marks?.Mark(lane, call with { HasStoppedNode = true });
-            reports.Add($"The node was executing {Describe(call)}. If that call stops every node, {RemedyFor(call)}.");
+            reports.Add($"The node was executing {Describe(call)}. If that call stops every validator, {RemedyFor(call)}.");
         }
         return _failure = reports.Count == 0 ? null : string.Join(' ', reports);
     }
