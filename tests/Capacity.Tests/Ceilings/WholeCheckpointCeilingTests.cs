@@ -33,9 +33,10 @@ public sealed class WholeCheckpointCeilingTests
     [Fact]
     public void A_simulation_commits_what_the_thread_of_the_log_can_write()
     {
-        // Batches are full at both loads. Larger ones would have fewer headers to write. A group of writes takes 0.2 s.
+        // Batches are full at both loads. Larger ones would have fewer headers to write. Commits come in groups of several
+        // tenths of a second, and the window must be long enough for one such group to stay within the bound.
         ExperimentDefinition experiment =
-            Read("costs.writePerByte=200ns", "network.window=400KB", "duration=16s", "batching.maxTransactions=20");
+            Read("costs.writePerByte=200ns", "network.window=400KB", "duration=48s", "batching.maxTransactions=20");
         double ceiling = Given.Ceiling(experiment, Resources.LogWriter).Tps;
         Assert.InRange(Given.Run(experiment, 1.2 * ceiling).Throughput.CommittedTps / ceiling, 0.9, 1.02);
     }

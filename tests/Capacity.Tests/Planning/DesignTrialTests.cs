@@ -32,17 +32,29 @@ public sealed class DesignTrialTests
     }
 
     [Fact]
-    public async Task A_disk_that_is_too_busy_only_while_subscribers_catch_up_is_foreseen()
+    public async Task Subscribers_catch_up_from_the_page_cache_but_a_plan_does_not_rely_on_it()
     {
         ExperimentDefinition design = Design("costs.diskBandwidth=150MB/s", "deployment.containers[2].count=7");
 
         DesignTrial trial = await DesignTrial.RunAsync(new SimulatedRunner(), design, Target(200_000), Surviving);
 
         Assert.InRange(trial.Result.Bottleneck.Utilisation, 0, 0.8);
-        Assert.Equal("disk", trial.Busiest.Resource);
-        Assert.False(trial.Within(0.8).IsConfirmed);
+        Assert.NotEqual("disk", trial.Busiest.Resource);
+        Assert.True(trial.Within(0.8).IsConfirmed);
         Assert.True(Planner.IsMet(design, Target(200_000), headroom: 0.05));
         Assert.Contains(Strain.Of(design, 200_000, LossUnit.Container), s => s is { Resource: Resources.DiskBandwidth, Use: > 1 });
+    }
+
+    [Fact]
+    public async Task A_resource_that_is_too_busy_only_after_a_loss_keeps_a_design_from_being_confirmed()
+    {
+        ExperimentDefinition design = Design("network.nic=2Gbps", "deployment.containers[2].count=7");
+
+        DesignTrial trial = await DesignTrial.RunAsync(new SimulatedRunner(), design, Target(200_000), Surviving);
+
+        Assert.InRange(trial.Result.Bottleneck.Utilisation, 0, 0.8);
+        Assert.InRange(trial.Busiest.Utilisation, 0.8, 1.01);
+        Assert.False(trial.Within(0.8).IsConfirmed);
     }
 
     [Theory]
