@@ -59,7 +59,8 @@ public sealed class PackageSettingsTests : IDisposable
         const string Item = "RuntimeHostConfigurationOption";
         string[] arguments =
             ["msbuild", _folder[$"{project}.csproj"], "-nodeReuse:false", "-t:AurigraphTestWithCultureOfNodes", $"-getItem:{Item}"];
-        using Process process = Process.Start(new ProcessStartInfo("dotnet", arguments) { RedirectStandardOutput = true })!;
+        var start = new ProcessStartInfo("dotnet", arguments) { RedirectStandardOutput = true, UseShellExecute = false };
+        using Process process = Process.Start(start)!;
         using var deadline = new CancellationTokenSource(TimeSpan.FromMinutes(5));
         string output = await process.StandardOutput.ReadToEndAsync(deadline.Token);
         await process.WaitForExitAsync(deadline.Token);

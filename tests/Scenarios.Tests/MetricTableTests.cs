@@ -10,7 +10,7 @@ public sealed class MetricTableTests
     // Excluded: inputs, values that only show whether a run had settled, the comparison of a live run with its projection, and the clocks
     // of its hosts. The metrics of kinds have no fixed names.
     private static readonly string[] NotMeasured =
-        ["seed", "slowdown", "operations.clients", "steadiness", "projectedBottleneck", "projectionBasis", "delays",
+        ["seed", "slowdown", "applicationVersion", "operations.clients", "steadiness", "projectedBottleneck", "projectionBasis", "delays",
             "modelIntervals", "cluster", "kinds"];
 
     // Series are written to separate files.

@@ -51,6 +51,7 @@ public sealed class ScaleModelTests
     [
         ["workload.arrival={ burst: { factor: 2, on: 1s, off: 2s } }", "workload.retry={ after: 1s, max: 2, timeout: 2s }"],
         ["workload.arrival={ closed: { clients: 2, think: 5ms } }"],
+        ["live.maxStreamAge=10min", "storage.nonces=ordered"],
         ["simulation.detail=full", "workload.accounts.count=1K", "faults=[ { at: 1s, clock: leader, behind: 1s, for: 1s } ]"],
     ];
 

@@ -54,7 +54,7 @@ public sealed class ScaleModel
         Workload = Slowed(experiment.Workload),
         Faults = [.. experiment.Faults.Select(Slowed)],
         Thresholds = [.. experiment.Thresholds.Select(Slowed)],
-        Live = experiment.Live with { Slowdown = experiment.Live.Slowdown * _factor },
+        Live = experiment.Live with { Slowdown = experiment.Live.Slowdown * _factor, StreamAgeMax = Longer(experiment.Live.StreamAgeMax) },
     };
 
     /// <summary>Bandwidth falls with the load, so that links are as full as at full speed.</summary>
