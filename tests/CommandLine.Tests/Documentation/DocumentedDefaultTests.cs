@@ -53,6 +53,7 @@ public sealed class DocumentedDefaultTests : IDisposable
         ["costs.verifySignature: from `base`"] = $"{{ ed25519: {ReferenceCost("ed25519")} }}",
         ["costs.application.factor: from `base`, else 1"] = "1",
         ["workload.mix[].size: `workload.transactionSize`"] = "300B",
+        ["execution: the program's version executes every call"] = "{ earlierVersions: [], skippedCalls: [] }",
         ["COST.uncertainty: none"] = "0%",
         ["observers: validators serve them directly"] = "{ dissemination: direct }",
         ["observers.maxDelay: 5ms, or 100ms in a tree"] = "5ms",
