@@ -32,12 +32,23 @@ internal sealed class LagCauses(Evidence run)
             ?? Snapshot(node)
             ?? Blamed(faults.FirstOrDefault(f => f.Nodes.Contains(node)))
             ?? (own.Utilisation >= LoadShares.Saturated ? _resources.Of(own) : null)
+            ?? (HasFullWindow(node) ? NarrowWindow(node, container) : null)
             ?? PublishersOf(node).Select(publisher => Publisher(node, publisher, faults)).FirstOrDefault(found => found is not null)
             ?? Blamed(faults.FirstOrDefault())
             ?? Unhindered(node, container, own);
     }
 
     private double LagOf(NodeId node) => run.Result.Nodes.FirstOrDefault(n => n.Id == node)?.LagMs.P95 ?? 0;
+
+    private StreamFeed? FeedOf(NodeId node) => run.Result.Leaders.MaxBy(span => span.EndMs - span.StartMs) is { } longest
+        ? StreamFeed.All(run.Experiment, longest.Leader).FirstOrDefault(feed => feed.Subscriber == node) : null;
+
+    private bool HasFullWindow(NodeId node)
+    {
+        double bytesPerSecond = run.Result.Throughput.CommittedTps * run.Experiment.TransactionBytes;
+        double bodyBytes = run.Result.Batches.MeanTransactions.GetValueOrDefault() * run.Experiment.TransactionBytes;
+        return FeedOf(node)?.Use(bytesPerSecond, bodyBytes) >= LoadShares.Saturated;
+    }
 
     private Diagnosis? Snapshot(NodeId node)
     {
@@ -91,8 +102,20 @@ internal sealed class LagCauses(Evidence run)
             return elsewhere;
         if (own.Utilisation >= RateShareMin && _resources.Of(own) is { } busy)
             return busy;
-        ByteCount window = LoadWindows.OfStream(run.Experiment, container);
+        return NarrowWindow(node, container);
+    }
+
+    private Diagnosis NarrowWindow(NodeId node, Container container)
+    {
+        StreamFeed? feed = FeedOf(node);
+        ByteCount window = feed?.Window ?? LoadWindows.OfStream(run.Experiment, container);
         string cause = $"No resource of {node} is busy, but only {NumberFormat.Bytes(window.Bytes)} may be on the way to it at a time.";
+        if (feed is { IsLimitedByPublisher: true })
+        {
+            Container[] validators = [.. run.Deployment.Containers.Where(c => c.Role == NodeRole.Validator)];
+            return Evidence.Found(CauseKinds.Window, $"{cause} That is its share of the memory that {feed.Publisher} has left.",
+                "Give the validators more memory, or move the node closer to one.", run.Changes.Memory(validators, c => c.Memory * 2));
+        }
         return window >= run.Experiment.Network.Window
             ? Evidence.Found(CauseKinds.Window, cause, "Raise `network.window`, or move the node closer to a validator.",
                 $"network.window={window * 4}")

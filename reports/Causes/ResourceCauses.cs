@@ -27,7 +27,7 @@ internal sealed class ResourceCauses(Evidence run)
         {
             { Part: "gateway" } => Gateway(finding),
             { Part: "link" } => Link(finding),
-            { Resource: "none" or "" } => null,
+            { Resource: "none" or "" } or { Part: Bottleneck.StreamWindow } => null,
             // Only a live run has places that are not in the scenario.
             _ when here.Length == 0 => Evidence.Found(CauseKinds.Cores, $"{finding} All nodes and the clients share that machine.",
                 "Run a slowed scale model with `--slowdown auto`, or spread the nodes over machines with `--cluster`."),

@@ -9,7 +9,7 @@ namespace Aurigraph.Reports.Text;
 internal static class LossCause
 {
     /// <summary>From this utilisation, the queue before a resource adds much to finality.</summary>
-    public const double Queueing = 0.7;
+    public const double Queueing = LoadShares.Queueing;
 
     private const double Saturated = LoadShares.Saturated;
 
@@ -30,7 +30,8 @@ internal static class LossCause
         if (fault is not null)
             return LossReason.Fault;
         // Mempools fill behind a resource that is busy for most of the window.
-        if (b is { Resource: "window", Utilisation: >= 0.5 } || (b.Utilisation >= Queueing && IsMempoolFull(t)))
+        bool isBusy = b is { Resource: "window", Utilisation: >= 0.5 } || (b.Utilisation >= Queueing && IsMempoolFull(t));
+        if (isBusy && b.Part != Bottleneck.StreamWindow)
             return LossReason.Resource;
         return IsMempoolFull(t) ? LossReason.Mempool : LossReason.Unknown;
     }
@@ -86,6 +87,7 @@ internal static class LossCause
         string where = b.Where.Length > 0 ? " of " + b.Where : "";
         return b.Resource switch
         {
+            _ when b.Part == Bottleneck.StreamWindow => $"the window for the committed stream{where} is {share} used",
             _ when b.Part is { } part => $"the {part.Replace('-', ' ')}{where} is {share} busy",
             "cpu" => $"the cores{where} are {share} busy",
             "apply" => $"the apply lane{where} is {share} busy",

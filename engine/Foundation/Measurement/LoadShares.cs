@@ -7,6 +7,9 @@ public static class LoadShares
     /// <summary>The utilisation from which a resource is saturated.</summary>
     public const double Saturated = 0.9;
 
+    /// <summary>The utilisation from which work waits noticeably for a resource.</summary>
+    public const double Queueing = 0.7;
+
     /// <summary>Carried in a glimpse, such as a pilot or the end of a retry storm. It tells only whether the network falls far
     /// behind.</summary>
     public const double CarriedBriefly = 0.9;

@@ -438,8 +438,12 @@ public sealed record HealthFigures(double PassRate, int Restarts, double? Startu
 /// <param name="Utilisation">0 to 1.</param>
 public sealed record Bottleneck(string Resource, string Where, double Utilisation)
 {
-    /// <summary>The part of the resource, if not all of it is meant: event-loop, log-writer, archive-writer or gateway of cpu, and link
-    /// of egress. Threads and gateway have the names of their ceilings.</summary>
+    /// <summary>The <see cref="Part"/> for the window in which a node gets the committed stream. It makes that node lag, but holds up no
+    /// commit.</summary>
+    public const string StreamWindow = "stream-window";
+
+    /// <summary>The part of the resource, if not all of it is meant: event-loop, log-writer, archive-writer or gateway of cpu, link of
+    /// egress, and stream-window of window. Threads and gateway have the names of their ceilings.</summary>
     public string? Part { get; init; }
 
     /// <summary>What reports call it.</summary>

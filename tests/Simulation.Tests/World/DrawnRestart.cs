@@ -5,7 +5,8 @@ namespace Aurigraph.Simulation.Tests.World;
 
 /// <summary>A generated design, under a load that keeps its busiest resource just below 40 % busy. One of its validators is down for
 /// 3 s.</summary>
-/// <param name="Scenario">The scenario with the fault. Its load lasts until 30 s after the restart.</param>
+/// <param name="Scenario">The scenario with the fault. Its load lasts until 31 s after the restart, because the last row of
+/// a timeline also counts the commits of the drain.</param>
 /// <param name="Busiest">The busiest resource without the fault.</param>
 /// <param name="RestartSecond">When the validator starts again.</param>
 internal sealed record DrawnRestart(string Scenario, Bottleneck Busiest, int RestartSecond)
@@ -33,7 +34,7 @@ internal sealed record DrawnRestart(string Scenario, Bottleneck Busiest, int Res
                     memory: {{OneOf(256, 384, 384, 1_000, 4_000)}}MB }
                 - { role: business, count: {{OneOf(1, 2, 4)}}, cores: {{OneOf(4, 8)}}, memory: 1GB }
                 - { role: slim, count: {{OneOf(1, 3, 6, 10)}}, cores: 2, memory: {{OneOf(384, 1_000)}}MB }
-            network: { nic: {{OneOf(1, 10, 10, 25)}}Gbps, default: { latency: {{OneOf(100, 500, 2_000)}}us } }
+            network: { nic: {{OneOf(1, 10, 10, 25)}}Gbps, default: { latency: {{OneOf(100, 500, 2_000, 10_000, 20_000, 40_000)}}us } }
             consensus: { dissemination: {{OneOf("parallel", "parallel", "leader")}} }
             storage: { {{OneOf("state: memory, checkpointInterval: 5s", "state: disk")}}, cache: 16MB, writeBuffer: 16MB }
             costs: { diskBandwidth: {{OneOf(60, 125, 200, 500)}}MB/s }
@@ -49,7 +50,7 @@ internal sealed record DrawnRestart(string Scenario, Bottleneck Busiest, int Res
             """;
         (long load, Bottleneck busiest) = FindLoad(rate => Given.Result(Under(rate) + "duration: 2s").Bottleneck, 4_000_000 / bytes);
         return new DrawnRestart(Under(load) + $$"""
-            duration: {{crashSecond + 1 + CatchUpSeconds}}s
+            duration: {{crashSecond + 2 + CatchUpSeconds}}s
             faults: [ { at: {{crashSecond}}s, crash: {{OneOf("leader", "follower")}}, restartAfter: 3s } ]
             """, busiest, crashSecond + 3);
     }

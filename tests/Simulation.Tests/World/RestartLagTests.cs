@@ -46,6 +46,32 @@ public sealed class RestartLagTests
         AssertCaughtUp(result, second: 8);
     }
 
+    [Theory]
+    [InlineData("1MB", "4GB", 0.4, false)]
+    [InlineData("256KB", "4GB", 1, true)]
+    [InlineData("64MB", "160MB", 1, true)]
+    public void A_window_that_limits_the_stream_on_a_long_path_is_the_bottleneck(string window, string memory, double use, bool lags)
+    {
+        RunResult result = Given.Result($$"""
+            warmup: 2s
+            duration: 5s
+            deployment:
+              containers:
+                - { role: validator, cores: 8, memory: {{memory}}, region: here }
+                - { role: business, cores: 4, memory: 1GB, region: here }
+                - { role: slim, count: 4, nodes: 10, cores: 8, memory: 4GB, region: there }
+            network: { nic: 25Gbps, window: {{window}}, links: [ { from: here, to: there, latency: 200ms } ] }
+            storage: { state: memory, writeBuffer: 16MB }
+            batching: { maxDelay: 50ms }
+            workload: { transactionSize: 2KB, accounts: { count: 1K }, stages: [ { rate: 500/s, for: rest } ] }
+            """);
+
+        Assert.Equal(("window", Bottleneck.StreamWindow, "slim-1"),
+            (result.Bottleneck.Resource, result.Bottleneck.Part, result.Bottleneck.Where));
+        Given.Within(0.12, use, result.Bottleneck.Utilisation);
+        Assert.Equal(lags, result.Resources[^1].Rows[5].LagMs > CaughtUpMs);
+    }
+
     /// <summary>Asserts that in the last three seconds before a time, the load was sustained and no node lagged.</summary>
     internal static void AssertCaughtUp(RunResult result, int second)
     {

@@ -4,7 +4,7 @@ namespace Aurigraph.Worlds.Recording;
 
 /// <summary>Names the bottleneck of a simulated or live run. Work piles up behind a saturated resource: it fills the windows first, and
 /// then the memory. So a window or refused memory counts only if nothing before it explains the backlog.</summary>
-internal static class BottleneckRule
+public static class BottleneckRule
 {
     private const double WindowBlockedMin = 0.5;
     private const double Idle = 0.01;
@@ -30,6 +30,14 @@ internal static class BottleneckRule
         if (refusing is not null)
             return MemoryOf(containers.First(c => c.Id == refusing));
         return busiest.Utilisation < Idle ? new Bottleneck("none", "", busiest.Utilisation) : busiest;
+    }
+
+    /// <summary>The window of a stream in place of a run's bottleneck, if it is busier and that bottleneck is too idle to make work wait.
+    /// Commits do not depend on the stream, so its window must not hide what delays them.</summary>
+    public static Bottleneck OrStream(Bottleneck found, Bottleneck? stream)
+    {
+        bool delaysCommits = found.Resource is "memory" or "window" || found.Utilisation >= LoadShares.Queueing;
+        return !delaysCommits && stream?.Utilisation > Math.Max(Idle, found.Utilisation) ? stream : found;
     }
 
     /// <summary>The cores, NICs and disks. A host comes before its containers, and stands for their NICs and disks.</summary>

@@ -38,6 +38,7 @@ internal sealed class ResultBuilder(SimulatedWorld world, RunIdentity identity, 
             OtherResources: [.. Volumes(containers), .. ApplyLanes(containers), .. world.Usage.Parts]));
         return result.With(operations) with
         {
+            Bottleneck = BottleneckRule.OrStream(result.Bottleneck, FullestStream(result)),
             FinalityCorrected = _recorder.Transactions.FinalityCorrected(world.Experiment.Workload, _end)?.ToDistribution(),
             Steadiness = result.Steadiness! with { Fills = world.Fills.Series(), Lags = world.Lags.Series() },
             Standstills = [.. result.Standstills.Select(span => span with { Checkpointing = Checkpointing(span) })],
@@ -46,6 +47,22 @@ internal sealed class ResultBuilder(SimulatedWorld world, RunIdentity identity, 
             Traffic = world.Usage.End.TrafficSince(world.Usage.Start),
             MemoryShortages = [.. world.Containers.Select(c => c.MemoryShortage).OfType<MemoryShortage>()],
         };
+    }
+
+    /// <summary>The window of the committed stream that the load uses most, under the longest-serving leader; null if there is
+    /// none.</summary>
+    private Bottleneck? FullestStream(RunResult result)
+    {
+        if (result.Leaders.MaxBy(span => span.EndMs - span.StartMs) is not { } longest)
+            return null;
+        double bytesPerSecond = result.Throughput.CommittedTps * world.Experiment.TransactionBytes;
+        double bodyBytes = result.Batches.MeanTransactions.GetValueOrDefault() * world.Experiment.TransactionBytes;
+        return StreamFeed.All(world.Experiment, longest.Leader)
+            .Select(feed => new Bottleneck("window", feed.Subscriber.ToString(), Math.Min(1, feed.Use(bytesPerSecond, bodyBytes)))
+            {
+                Part = Bottleneck.StreamWindow,
+            })
+            .MaxBy(window => window.Utilisation);
     }
 
     /// <summary>The container of a validator whose disk was writing a whole checkpoint for much of a standstill; null if there is
