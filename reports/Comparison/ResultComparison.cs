@@ -19,7 +19,7 @@ public sealed class ResultComparison
         ["container.cpuUtilisation.max", "container.egressUtilisation.max", "container.ingressUtilisation.max",
          "container.diskUtilisation.max", "container.throttledMs.max", "container.memoryKills.sum", "node.lagMs.p95.max"];
     private static readonly string[] RunIgnored = ["wall.", "environment.", "seed", "consensus.electionsPerHour.low",
-        "consensus.electionsPerHour.high", "consensus.electionsPerHour.estimate", "thresholds."];
+        "consensus.electionsPerHour.high", "consensus.electionsPerHour.estimate", "thresholds.", "machineSpeed."];
 
     private static readonly string[] CapacityMetrics = [.. MetricTable.OfStudy.Select(m => m.Path)];
 
@@ -165,6 +165,11 @@ public sealed class ResultComparison
         if (a.Document["commit"] is not null && b.Document["commit"] is not null)
             Differs("commit", "The commits differ");
         Differs("serviceLevel", "The service levels differ");
+        if (Figure("", "machineSpeed.relative", a.Document, b.Document).Relative is { } speed && Math.Abs(speed) >= Tolerance)
+        {
+            notes.Add($"The speed of the machine changed by {NumberFormat.Change(speed)}, and no figure is corrected for that. " +
+                "To compare two builds, use `run --live --against`.");
+        }
         foreach ((ResultFile of, string label) in new[] { (a, "A"), (b, "B") })
         {
             if (of.Document["partial"] is JsonValue value && value.GetValueKind() == System.Text.Json.JsonValueKind.True)

@@ -52,6 +52,7 @@ internal static class PageLists
             new("Clients", result.Software is null ? ClientWords.Of(experiment.Workload) : ""),
             new("Version", result.Version),
             new("Run", Speed(result)),
+            new("CPU time", SpeedWords.Of(result)),
             new("Cost table", isLive ? "" : Costs(experiment.Costs)),
             Safety(result.Safety),
             new("Operations", Findings.Operations(result)),

@@ -46,8 +46,8 @@ internal static class ProjectionTable
     }
 
     /// <summary>The error in percent with its sign.</summary>
-    internal static string ErrorText(ProjectedFigure figure) =>
-        figure.ErrorPercent is { } error ? string.Create(CultureInfo.InvariantCulture, $"{error:+0.0;\u22120.0;0.0} %") : "unknown";
+    internal static string ErrorText(double? percent) =>
+        percent is { } error ? string.Create(CultureInfo.InvariantCulture, $"{error:+0.0;\u22120.0;0.0} %") : "unknown";
 
     /// <summary>Summarises the errors in a title.</summary>
     internal static string Finding(IReadOnlyList<ProjectedFigure> projection)
@@ -71,9 +71,8 @@ internal static class ProjectionTable
     /// <summary>A figure with its unit.</summary>
     internal static string ValueText(string metric, double? value) => value switch
     {
-        { } ms when metric == ProjectedFigure.CpuPerTransaction && ms < 1 => $"{NumberFormat.Short(ms * 1e3)} us",
-        { } ms when metric is ProjectedFigure.CpuPerTransaction or ProjectedFigure.P50WithoutWaits => NumberFormat.Milliseconds(ms),
-        { } cores when metric.StartsWith("cpu", StringComparison.Ordinal) => FormattableString.Invariant($"{cores:0.000} cores"),
+        { } ms when metric is ProjectedFigure.P50WithoutWaits => NumberFormat.Milliseconds(ms),
+        { } cores when metric.EndsWith(".cores", StringComparison.Ordinal) => FormattableString.Invariant($"{cores:0.000} cores"),
         _ => MetricText.Format(metric, value),
     };
 
@@ -88,11 +87,12 @@ internal static class ProjectionTable
     private static TableColumn[] Columns(string first) =>
     [
         new(first, ColumnKind.Head), new("Projected", ColumnKind.Number), new("Low", ColumnKind.Number), new("High", ColumnKind.Number),
-        new("Measured", ColumnKind.Number), new("Error", ColumnKind.Strong),
+        new("Measured", ColumnKind.Number), new("Error", ColumnKind.Strong), new("At measured speed", ColumnKind.Number),
     ];
 
     private static string[] Row(ProjectedFigure figure, Func<double?, string> text) =>
-        [figure.Metric, text(figure.Projected), text(figure.Low), text(figure.High), text(figure.Measured), ErrorText(figure)];
+        [figure.Metric, text(figure.Projected), text(figure.Low), text(figure.High), text(figure.Measured),
+            ErrorText(figure.ErrorPercent), ErrorText(figure.ErrorAtMeasuredSpeedPercent)];
 
     private static string Place(Bottleneck bottleneck) =>
         string.Create(CultureInfo.InvariantCulture, $"{bottleneck.Name} of {bottleneck.Where}, {100 * bottleneck.Utilisation:0} %");

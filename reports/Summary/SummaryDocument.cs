@@ -127,7 +127,15 @@ public static class SummaryDocument
             document.Insert(document.IndexOf("storage"), "traffic",
                 new JsonObject { ["betweenZones"] = Number(sent.BetweenZones), ["betweenRegions"] = Number(sent.BetweenRegions) });
         }
-        return WithModelError(WithWorkload(document, result), result);
+        return WithModelError(WithWorkload(WithSpeed(document, result), result), result);
+    }
+
+    private static JsonObject WithSpeed(JsonObject document, RunResult result)
+    {
+        document.Insert(document.IndexOf("health"), "cpu", SpeedDocument.Of(result.Cpu));
+        if (result.MachineSpeed is { } speed)
+            document.Insert(document.IndexOf("health"), "machineSpeed", SpeedDocument.Of(speed));
+        return document;
     }
 
     private static JsonObject WithWorkload(JsonObject document, RunResult result)
@@ -195,6 +203,8 @@ public static class SummaryDocument
         ["high"] = Number(figure.High),
         ["measured"] = Number(figure.Measured),
         ["errorPercent"] = Number(figure.ErrorPercent),
+        ["atMeasuredSpeed"] = Number(figure.AtMeasuredSpeed),
+        ["errorAtMeasuredSpeedPercent"] = Number(figure.ErrorAtMeasuredSpeedPercent),
     };
 
     private static JsonObject Of(KindFigures kind) => new()

@@ -102,6 +102,7 @@ internal static class ConsoleSummary
     [
         .. result.Diagnosis is null ? Array.Empty<Fact>() : [new Fact("bottleneck", Busiest(result.Bottleneck))],
         .. RunIntervals.Summary(result), new Fact("protocol", result.ClientProtocol), .. Sites(result, experiment),
+        .. result.MachineSpeed is null ? Array.Empty<Fact>() : [new Fact("CPU time", SpeedWords.Of(result))],
         new Fact("run", Speed(result, options.PeakMemory)),
     ];
 

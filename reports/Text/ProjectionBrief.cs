@@ -14,18 +14,21 @@ internal static class ProjectionBrief
         (ProjectedFigure.P50WithoutWaits, "p50 without waits"), (ProjectedFigure.CpuPerTransaction, "CPU per transaction"),
     ];
 
-    /// <summary>A row of names, then the rows projected, measured and error. Each starts with its label. Empty without a
-    /// projection.</summary>
+    /// <summary>A row of names, then the rows projected, measured and error, and the error at the measured speed if that is
+    /// known. Each starts with its label. Empty without a projection.</summary>
     public static IReadOnlyList<string[]> Rows(RunResult result)
     {
         (string Name, ProjectedFigure Figure)[] shown =
             [.. Columns.Join(result.Projection, c => c.Metric, p => p.Metric, (column, figure) => (column.Name, figure))];
+        string[][] corrected = shown.Any(c => c.Figure.AtMeasuredSpeed is not null)
+            ? [["corrected", .. shown.Select(c => ProjectionTable.ErrorText(c.Figure.ErrorAtMeasuredSpeedPercent))]] : [];
         return shown.Length == 0 ? [] :
         [
             ["compared", .. shown.Select(c => c.Name)],
             ["projected", .. shown.Select(c => ProjectionTable.ValueText(c.Figure.Metric, c.Figure.Projected))],
             ["measured", .. shown.Select(c => ProjectionTable.ValueText(c.Figure.Metric, c.Figure.Measured))],
-            ["error", .. shown.Select(c => ProjectionTable.ErrorText(c.Figure))],
+            ["error", .. shown.Select(c => ProjectionTable.ErrorText(c.Figure.ErrorPercent))],
+            .. corrected,
         ];
     }
 

@@ -17,6 +17,8 @@ internal static class MetricText
             MetricUnit.Bytes => NumberFormat.BytesNearLimit(number),
             MetricUnit.BytesPerSecond => NumberFormat.BytesNearLimit(number) + "/s",
             MetricUnit.Ratio => NumberFormat.Percent(number),
+            MetricUnit.Milliseconds when Math.Abs(number) < 1 && metric.EndsWith("TransactionMs", StringComparison.Ordinal) =>
+                NumberFormat.Short(number * 1e3) + " us",
             MetricUnit.Milliseconds => NumberFormat.Milliseconds(number),
             _ when metric.Contains("PerHour", StringComparison.Ordinal) => NumberFormat.Short(number) + " per hour",
             _ => number == Math.Round(number) ? NumberFormat.Count(number) : NumberFormat.Short(number),

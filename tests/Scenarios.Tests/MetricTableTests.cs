@@ -17,7 +17,7 @@ public sealed class MetricTableTests
     private static readonly Type[] Series = [typeof(TimelineRow), typeof(PercentilePoint), typeof(ElectionRow), typeof(LeaderSpan),
         typeof(FaultSpan), typeof(MemoryShortage), typeof(FullDisk), typeof(Warning), typeof(ThresholdOutcome), typeof(ProjectedFigure),
         typeof(StandstillSpan), typeof(RunEvent), typeof(ResourceSeries), typeof(string), typeof(SnapshotTransfer),
-        typeof(LostGateway), typeof(Aurigraph.Units.NodeId)];
+        typeof(LostGateway), typeof(SpeedRow), typeof(Aurigraph.Units.NodeId)];
 
     [Fact]
     public void Metrics_are_exactly_the_numbers_of_a_result()

@@ -16,7 +16,14 @@ public sealed record ProjectedFigure(string Metric, double? Projected, double? L
 
     /// <summary>Error of the projection in percent of the measured value; null if one of them is missing or the measured value is
     /// 0.</summary>
-    public double? ErrorPercent => Projected is { } projected && Measured is { } measured && measured != 0
-        ? (projected - measured) / measured * 100
-        : null;
+    public double? ErrorPercent => ErrorOf(Projected);
+
+    /// <summary>The projection with the speed that the machine had during the run; null if that or the speed of the cost table is not
+    /// known.</summary>
+    public double? AtMeasuredSpeed { get; init; }
+
+    /// <summary>Like <see cref="ErrorPercent"/>, for <see cref="AtMeasuredSpeed"/>. This is the error of the model alone.</summary>
+    public double? ErrorAtMeasuredSpeedPercent => ErrorOf(AtMeasuredSpeed);
+
+    private double? ErrorOf(double? projected) => Measured is { } measured and not 0 ? (projected - measured) / measured * 100 : null;
 }

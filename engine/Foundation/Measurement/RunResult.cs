@@ -84,6 +84,12 @@ public sealed record RunResult
     /// <summary>The hosts of a live run on a cluster, with their clocks; empty for other runs.</summary>
     public IReadOnlyList<ClusterHost> Cluster { get; init; } = [];
 
+    /// <summary>What the nodes spent on each transaction.</summary>
+    public CpuFigures Cpu { get; init; } = CpuFigures.None;
+
+    /// <summary>The speed of the machine of a live run, or of the slowest host of a cluster; null for a simulation.</summary>
+    public MachineSpeed? MachineSpeed { get; init; }
+
     /// <summary>Disks and state stores.</summary>
     public required StorageFigures Storage { get; init; }
 

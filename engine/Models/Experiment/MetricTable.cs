@@ -9,6 +9,9 @@ public static class MetricTable
     /// <summary>Followed by a reason, the number of transactions that were rejected for it.</summary>
     public const string RejectionPrefix = "throughput.rejections.";
 
+    /// <summary>The start of the metrics of what the nodes spend on each transaction.</summary>
+    public const string CpuPrefix = "cpu.";
+
     /// <summary>Messages shorten longer names.</summary>
     private const int ShownMax = 60;
 
@@ -148,6 +151,9 @@ public static class MetricTable
         Nodes(all);
         Containers(all);
         Hosts(all);
+        Add(all, MetricScope.Run, "cpu", MetricUnit.Milliseconds, "perTransactionMs", "collectionPerTransactionMs");
+        Add(all, MetricScope.Run, "cpu", MetricUnit.Bytes, "allocatedPerTransaction");
+        Add(all, MetricScope.Run, "machineSpeed", MetricUnit.Ratio, "relative", "slowest", "fastest", "stolenShare");
         Add(all, MetricScope.Run, "storage", MetricUnit.Ratio, "cacheHitRatio");
         Add(all, MetricScope.Run, "storage", MetricUnit.Count, "writeAmplification", "readsPerTransaction");
         Add(all, MetricScope.Run, "storage", MetricUnit.Milliseconds, "stallMs");

@@ -122,9 +122,11 @@ public sealed class ScaleModel
         _ => fault,
     };
 
-    /// <summary>Figures are reported as measured, so limits on times and rates follow the model. Counts, sizes and shares do not.</summary>
+    /// <summary>Figures are reported as measured, so limits on times and rates follow the model. Counts, sizes, shares and CPU times
+    /// do not.</summary>
     private Threshold Slowed(Threshold threshold) => MetricTable.Find(threshold.Metric)?.Metric switch
     {
+        { } metric when metric.Path.StartsWith(MetricTable.CpuPrefix, StringComparison.Ordinal) => threshold,
         { Unit: MetricUnit.Milliseconds } => threshold with { Limit = threshold.Limit * _factor, IsScaled = true },
         { } metric when metric.Unit is MetricUnit.Rate or MetricUnit.BytesPerSecond
             || metric.Path.Contains("PerHour", StringComparison.Ordinal) =>

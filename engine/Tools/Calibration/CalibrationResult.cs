@@ -1,3 +1,4 @@
+using Aurigraph.Calibration.Machines;
 using Aurigraph.Scenarios.Costs;
 
 namespace Aurigraph.Calibration;
@@ -17,6 +18,9 @@ public sealed record CalibrationResult(double KernelNs, IReadOnlyDictionary<stri
 
     /// <summary>The times of the user's application; null without one.</summary>
     public ApplicationCosts? Application { get; init; }
+
+    /// <summary>The speed of the machine at which the costs apply; null if no live run has measured it.</summary>
+    public CalibratedSpeed? Speed { get; init; }
 
     /// <summary>How many rounds over the CPU costs were made.</summary>
     public int Rounds => Costs.Where(c => c.Ratio is not null).Select(c => c.Samples).DefaultIfEmpty().Max();

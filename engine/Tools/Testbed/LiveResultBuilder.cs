@@ -29,7 +29,7 @@ internal sealed class LiveResultBuilder(
         var figures = new RecordedFigures(_recorder);
         (LogIndex, ulong Hash) state = experiment.Deployment.AllNodes.Select(_recorder.Commits.AppliedBy).MaxBy(a => a.Index);
         ContainerFigures[] containers = Containers();
-        return figures.Result(experiment, identity, run.Window, run.End, new WorldFigures(
+        RunResult result = figures.Result(experiment, identity, run.Window, run.End, new WorldFigures(
             Mode: "live",
             Partial: facts.Partial,
             TraceHash: state.Hash.ToString("x16"),
@@ -48,6 +48,7 @@ internal sealed class LiveResultBuilder(
             Resources: Resources(),
             Faults: [.. facts.Faults.Select(f => f with { EndMs = Math.Min(f.EndMs, run.End.Milliseconds) })],
             OtherResources: [.. hosts.All.GroupBy(h => h.Machine.Hardware).Select(h => MachineCores([.. h])), .. Loops()]));
+        return result with { Cpu = UsageLog.PerTransaction(run.Usage.Values, _window.Start, _window.End, result.Throughput.CommittedTps) };
     }
 
     private StorageFigures Storage(double stallMs)

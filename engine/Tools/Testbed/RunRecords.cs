@@ -84,7 +84,9 @@ internal sealed class RunRecords
                 .. BudgetCuts.Warnings(_experiment), .. findings.Warnings(), .. Lateness(), .. HistoryJudge.Warnings(operations),
             ],
         }).Build();
-        return new LiveOutcome(result.With(operations) with { Cluster = hosts.Figures }, usage);
+        MachineSpeed? slowest = limits.Select(l => MachineSpeed.Of(l.Speed, _experiment.Warmup, _experiment.LoadTime))
+            .MinBy(speed => speed?.Relative);
+        return new LiveOutcome(result.With(operations) with { Cluster = hosts.Figures, MachineSpeed = slowest }, usage);
     }
 
     private OperationFigures? JudgeOperations(RunReplay replay)

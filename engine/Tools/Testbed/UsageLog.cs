@@ -1,3 +1,4 @@
+using Aurigraph.Measurement;
 using Aurigraph.Units;
 using Aurigraph.Worlds.Journal;
 
@@ -61,6 +62,17 @@ internal sealed class UsageLog
             Store = to.Store.With(from.Store, (later, earlier) => later - earlier),
             Runtime = to.Runtime.With(from.Runtime, (later, earlier) => later - earlier),
         };
+    }
+
+    /// <summary>Returns what some nodes spent between two instants for each transaction, if they committed so many a second.</summary>
+    public static CpuFigures PerTransaction(IEnumerable<UsageLog> logs, VirtualTime start, VirtualTime end, double committedTps)
+    {
+        UsageSample[] used = [.. logs.Select(log => log.Between(start, end))];
+        double transactions = committedTps * (end - start).Seconds;
+        return transactions <= 0 || used.Length == 0 ? CpuFigures.None : new CpuFigures(
+            used.Sum(u => u.CpuNanoseconds) / 1e6 / transactions,
+            used.Sum(u => u.Runtime.PauseNanoseconds) / 1e6 / transactions,
+            used.Sum(u => u.Runtime.AllocatedBytes) / transactions);
     }
 
     /// <summary>Returns a sample of each node from the time when they held the most memory together.</summary>

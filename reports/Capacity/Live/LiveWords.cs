@@ -23,7 +23,7 @@ internal static class LiveWords
     {
         ProjectedFigure? worst = live.Figures.Where(f => f.ErrorPercent is not null).MaxBy(f => Math.Abs(f.ErrorPercent!.Value));
         return worst is null ? $"unknown for {live.Scenario}"
-            : $"at most {ProjectionTable.ErrorText(worst)} ({worst.Metric}), {live.Scenario}";
+            : $"at most {ProjectionTable.ErrorText(worst.ErrorPercent)} ({worst.Metric}), {live.Scenario}";
     }
 
     /// <summary>Scenario, date and machine of the run, with a note if it is not the machine of the study.</summary>

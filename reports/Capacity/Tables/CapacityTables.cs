@@ -99,7 +99,7 @@ internal static class CapacityTables
         [new("Figure", ColumnKind.Code), new("Projected", ColumnKind.Number), new("Measured", ColumnKind.Number),
          new("Error", ColumnKind.Strong)],
         [.. live.Figures.Take(RowsMax).Select(f => new[] { f.Metric, ProjectionTable.ValueText(f.Metric, f.Projected),
-            ProjectionTable.ValueText(f.Metric, f.Measured), ProjectionTable.ErrorText(f) })])
+            ProjectionTable.ValueText(f.Metric, f.Measured), ProjectionTable.ErrorText(f.ErrorPercent) })])
     { Note = Left(live.Figures.Count, "capacity.json") };
 
     /// <summary>The inputs that move the knee most.</summary>

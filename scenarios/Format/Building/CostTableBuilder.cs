@@ -37,21 +37,21 @@ internal static class CostTableBuilder
     /// <param name="accountSize">Size of an account in the state, in bytes.</param>
     public static CostTable Build(KeyValues table, KeyValues machine, SignatureScheme scheme, double accountSize)
     {
-        double speed = machine.Get(NodeKeys.CoreSpeed);
-        double Ns(Key<Stated<double>> key) => table.Get(key).Value / speed;
+        double Ns(Key<Stated<double>> key) => table.Get(key).Value;
         var costs = new CostTable
         {
             Name = table.Get(CostKeys.Name),
             Date = table.GetOr(CostKeys.Date, null),
             Release = table.Has(CostKeys.Software) ? null : table.GetOr(CostKeys.Version, null),
             Machine = table.GetOr(CostKeys.MeasuredOn, null),
+            MachineSpeed = table.TryGet(CostKeys.MachineSpeed, out double measured) ? measured : null,
             Software = table.GetOr(CostKeys.Software, null),
             FailedCheck = table.GetOr(CostKeys.FailedCheck, null),
             MessageConstantNs = Ns(CostKeys.MessageConstant),
             MessagePerByteNs = Ns(CostKeys.MessagePerByte),
             CompressPerByteNs = Ns(CostKeys.CompressPerByte),
             DecompressPerByteNs = Ns(CostKeys.DecompressPerByte),
-            VerifySignatureNs = VerifyCost(table, scheme)!.Value / machine.Get(NodeKeys.CryptoSpeed),
+            VerifySignatureNs = VerifyCost(table, scheme)!.Value,
             HashConstantNs = Ns(CostKeys.HashConstant),
             HashPerByteNs = Ns(CostKeys.HashPerByte),
             BatchPerTransactionNs = Ns(CostKeys.BatchPerTransaction),
@@ -75,19 +75,20 @@ internal static class CostTableBuilder
             StoreMergePerByteNs = Ns(CostKeys.StoreMergePerByte),
             StoreCompressionRatio = table.Get(CostKeys.StoreCompressionRatio),
             Quantum = table.Get(CostKeys.Quantum),
-            Node = OfNode(table, speed),
+            Node = OfNode(table),
         };
-        return WithStatements(costs, table, machine.Get(NodeKeys.Uncertainty), scheme);
+        CostTable ofTarget = costs.OnCoresOfSpeed(machine.Get(NodeKeys.CoreSpeed), machine.Get(NodeKeys.CryptoSpeed));
+        return WithStatements(ofTarget, table, machine.Get(NodeKeys.Uncertainty), scheme);
     }
 
-    private static NodeCosts OfNode(KeyValues table, double speed)
+    private static NodeCosts OfNode(KeyValues table)
     {
         NodeCosts costs = NodeCosts.None;
         foreach ((NodeCostKey cost, Key key) in NodeCostKey.All.Zip(CostKeys.OfNode).Where(k => table.Has(k.Second)))
         {
             costs = costs.With(cost.Cost, table.Value(key) switch
             {
-                Stated<double> time => time.Value / (cost.Unit == NodeCostUnit.Cpu ? speed : 1),
+                Stated<double> time => time.Value,
                 Stated<ByteCount> size => size.Value.Bytes,
                 var number => (double)number!,
             });

@@ -24,6 +24,12 @@ public sealed record CostTableContent
     /// <summary>Nanoseconds per operation of each reference kernel in the table, by name.</summary>
     public IReadOnlyDictionary<string, double> Kernel { get; init; } = new SortedDictionary<string, double>(StringComparer.Ordinal);
 
+    /// <summary>The speed of the machine at which the CPU costs apply; above 0, or null if not stated.</summary>
+    public double? MachineSpeed { get; init; }
+
+    /// <summary>The 90th percentile of that speed during the calibration, divided by the 10th; null if not stated.</summary>
+    public double? MachineSpeedSpread { get; init; }
+
     /// <summary>The CPU times of a user's application; null if not stated.</summary>
     public ApplicationCosts? Application { get; init; }
 

@@ -89,6 +89,8 @@ public static class CostTableFile
             Machine = table.GetOr(CostKeys.MeasuredOn, null),
             Version = table.GetOr(CostKeys.Version, null),
             Kernel = kernel,
+            MachineSpeed = table.TryGet(CostKeys.MachineSpeed, out double speed) ? speed : null,
+            MachineSpeedSpread = table.TryGet(CostKeys.MachineSpeedSpread, out double spread) ? spread : null,
             Application = ApplicationCosts.In(table),
             Costs = [.. CostKeys.Costs.Where(table.Has).SelectMany(key => Statements(key, table))],
         };
@@ -142,6 +144,10 @@ public static class CostTableFile
         foreach (Key<double> key in KernelKeys.All.Where(k => content.Kernel.ContainsKey(k.Name)))
             kernel.Set(key, content.Kernel[key.Name], null);
         table.Set(CostKeys.Kernel, kernel, null);
+        if (content.MachineSpeed is { } speed)
+            table.Set(CostKeys.MachineSpeed, speed, null);
+        if (content.MachineSpeedSpread is { } spread)
+            table.Set(CostKeys.MachineSpeedSpread, spread, null);
         if (content.Application is { } application)
             table.Set(CostKeys.Application, application.ToValues(), null);
         foreach (CostStatement cost in content.Costs)

@@ -41,6 +41,12 @@ internal static class CostKeys
     public static readonly Key<KeyValues> Kernel = new("kernel", KernelKeys.Group,
         "Reference timings of that machine. `aurigraph-sim calibrate --quick` compares another machine with them. " +
         "Runs ignore them.") { DefaultNote = FromBase };
+    public static readonly Key<double> MachineSpeed = new("machineSpeed", Quantities.Number.Between(0.001, 1_000),
+        "Speed of that machine at which the CPU costs apply, as live runs measure it. Comparisons with live runs correct for " +
+        "the difference.") { DefaultNote = "none, unless `base` has it" };
+    public static readonly Key<double> MachineSpeedSpread = new("machineSpeedSpread", Quantities.Number.Between(1, 1_000),
+        "How much that speed varied during the calibration: its 90th percentile divided by its 10th. Runs ignore it.")
+        { DefaultNote = "none, unless `base` has it" };
     public static readonly Key<Stated<double>> MessageConstant = Cost("messageConstant",
         "CPU time per network message, for sender and receiver each.");
     public static readonly Key<Stated<double>> MessagePerByte = Cost("messagePerByte",
@@ -118,7 +124,8 @@ internal static class CostKeys
     public static readonly IReadOnlyList<Key> Required = [.. Costs.Except(Derived).Except(OfNode)];
 
     /// <summary>Optional facts about the origin of a table.</summary>
-    public static readonly IReadOnlyList<Key> Origins = [Software, FailedCheck, Date, MeasuredOn, Version, Kernel];
+    public static readonly IReadOnlyList<Key> Origins =
+        [Software, FailedCheck, Date, MeasuredOn, Version, Kernel, MachineSpeed, MachineSpeedSpread];
 
     public static readonly GroupShape Group = new("a cost table", [Name, Base, .. Origins, .. Costs, Application]);
 

@@ -60,6 +60,31 @@ public sealed partial record CostTable
         return input.IsNothing(this) ? this : input.Scale(this, factor);
     }
 
+    /// <summary>Returns the table for cores that are some times as fast. Delays, sizes and the disk stay as they are.</summary>
+    /// <param name="coreSpeed">The factor for all work but signature checks; above 0.</param>
+    /// <param name="cryptoSpeed">The factor for signature checks; above 0.</param>
+    public CostTable OnCoresOfSpeed(double coreSpeed, double cryptoSpeed) => this with
+    {
+        VerifySignatureNs = VerifySignatureNs / cryptoSpeed,
+        MessageConstantNs = MessageConstantNs / coreSpeed,
+        MessagePerByteNs = MessagePerByteNs / coreSpeed,
+        CompressPerByteNs = CompressPerByteNs / coreSpeed,
+        DecompressPerByteNs = DecompressPerByteNs / coreSpeed,
+        HashConstantNs = HashConstantNs / coreSpeed,
+        HashPerByteNs = HashPerByteNs / coreSpeed,
+        BatchPerTransactionNs = BatchPerTransactionNs / coreSpeed,
+        RequestPerTransactionNs = RequestPerTransactionNs / coreSpeed,
+        SerialPerTransactionNs = SerialPerTransactionNs / coreSpeed,
+        SerialPerCopyNs = SerialPerCopyNs / coreSpeed,
+        ApplyPerTransactionNs = ApplyPerTransactionNs / coreSpeed,
+        ContextSwitchNs = ContextSwitchNs / coreSpeed,
+        StoreReadCpuNs = StoreReadCpuNs / coreSpeed,
+        StoreMissCpuNs = StoreMissCpuNs / coreSpeed,
+        StoreMergePerByteNs = StoreMergePerByteNs / coreSpeed,
+        Node = NodeCostKey.All.Where(key => key.Unit == NodeCostUnit.Cpu && Node.Of(key.Cost) > 0)
+            .Aggregate(Node, (node, key) => node.With(key.Cost, Node.Of(key.Cost) / coreSpeed)),
+    };
+
     /// <summary>Whether a cost is 0, or a bandwidth unlimited.</summary>
     /// <param name="key">One of <see cref="InputNames"/>.</param>
     /// <exception cref="ArgumentException">There is no such cost.</exception>

@@ -18,6 +18,10 @@ public sealed partial record CostTable
     /// <summary>The machine it was measured on; null if the table does not say.</summary>
     public string? Machine { get; init; }
 
+    /// <summary>The speed of that machine at which the CPU costs apply, before the factors of the scenario's <c>machine</c>. It is above
+    /// 0, and 1 is the reference core. Null if the table does not say.</summary>
+    public double? MachineSpeed { get; init; }
+
     /// <summary>The other software that the costs were fitted to, and that this project's node stands in for; null if they are those of
     /// this project's node.</summary>
     public string? Software { get; init; }

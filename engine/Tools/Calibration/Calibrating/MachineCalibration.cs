@@ -19,7 +19,7 @@ namespace Aurigraph.Calibration.Calibrating;
 /// <param name="Warnings">Sentences on why the calibration should be repeated; empty if nothing speaks for that.</param>
 public sealed record MachineCalibration(CalibrationResult Result, IReadOnlyList<string> Notes, IReadOnlyList<string> Warnings)
 {
-    /// <summary>Guess: above this mean error of the fit, the machine changed its speed between the runs.</summary>
+    /// <summary>Guess: above this mean error of the fit, something disturbed the runs.</summary>
     private const double NoisyError = 0.2;
 
     private static readonly string Signatures = CostKey.VerifySignature.Name;
@@ -47,9 +47,16 @@ public sealed record MachineCalibration(CalibrationResult Result, IReadOnlyList<
         using var runner = new ReferenceRunner(TableOf(timed), folder, display, cancellation);
         IReadOnlyList<(ExperimentDefinition Experiment, LiveOutcome Seen)> runs = runner.Run(networks, effort.NetworkTime);
         display.Say("Fitting the costs.");
-        var fit = ReferenceCosts.Of([.. runs.Select(r => ReferenceRun.Of(r.Experiment, r.Seen))], runner.Costs, cancellation);
-        double busiest = runs.Max(r => r.Seen.Result.Containers.Sum(c => c.CpuUtilisation * c.Cores)) / Environment.ProcessorCount;
-        return Of(timed, fit, new SiblingEffect(yield, busiest), runner.Drift, runner.Disturbed);
+        var speed = CalibratedSpeed.Of([.. runs.Select(r => (r.Seen.Result.MachineSpeed?.Relative, CoresOf(r.Seen)))]);
+        ReferenceRun[] observed = [.. runs.Select(r => ReferenceRun.Of(r.Experiment, r.Seen) with
+        {
+            Speed = SpeedChange.Between(speed?.Median, r.Seen.Result.MachineSpeed?.Relative) ?? SpeedChange.None,
+        })];
+        var fit = ReferenceCosts.Of(observed, runner.Costs, cancellation);
+        double busiest = runs.Max(r => CoresOf(r.Seen)) / Environment.ProcessorCount;
+        return Of(timed with { Speed = speed }, fit, new SiblingEffect(yield, busiest), runner.Disturbed);
+
+        static double CoresOf(LiveOutcome seen) => seen.Result.Containers.Sum(c => c.CpuUtilisation * c.Cores);
     }
 
     /// <summary>Runs a full calibration, or a short one with those reference networks that have the costs of an experiment.</summary>
@@ -85,9 +92,9 @@ public sealed record MachineCalibration(CalibrationResult Result, IReadOnlyList<
         };
     }
 
-    private static MachineCalibration Of(
-        CalibrationResult timed, ReferenceCosts fit, SiblingEffect siblings, SpeedDrift drift, IReadOnlyList<string> disturbed)
+    private static MachineCalibration Of(CalibrationResult timed, ReferenceCosts fit, SiblingEffect siblings, IReadOnlyList<string> disturbed)
     {
+        CalibrationResult result = siblings.AddTo(Combined(timed, fit.Costs));
         double error = fit.Residuals.Average(residual => Math.Abs(residual.Share));
         (string Name, double Share) worst = fit.Residuals.MaxBy(residual => Math.Abs(residual.Share));
         List<string> notes =
@@ -95,8 +102,9 @@ public sealed record MachineCalibration(CalibrationResult Result, IReadOnlyList<
             $"The costs explain {fit.Residuals.Count} CPU times of the reference networks within {Percent(error)} on average; "
                 + $"worst: {worst.Name}, {Percent(Math.Abs(worst.Share))}.",
             siblings.Note,
-            drift.Note,
         ];
+        if (result.Speed is { } speed)
+            notes.Add(speed.Note);
         if (fit.Unsettled.Count > 0)
             notes.Add("The networks cannot separate these costs from others, so only the sums are reliable: "
                 + $"{string.Join(", ", fit.Unsettled)}.");
@@ -110,9 +118,9 @@ public sealed record MachineCalibration(CalibrationResult Result, IReadOnlyList<
                 + $"{string.Join(", ", disturbed)}. {Again}");
         if (error > NoisyError)
             warnings.Add($"The machine was too noisy: the reference networks disagree by {Percent(error)} on average. {Again}");
-        if (drift.Warning is { } drifted)
+        if (result.Speed?.Warning is { } drifted)
             warnings.Add(drifted);
-        return new MachineCalibration(siblings.AddTo(Combined(timed, fit.Costs)), notes, warnings);
+        return new MachineCalibration(result, notes, warnings);
     }
 
     private static string TableOf(CalibrationResult timed) => CalibratedTable.Text(

@@ -1,5 +1,4 @@
 using System.Diagnostics;
-using Aurigraph.Calibration.Machines;
 using Aurigraph.Experiment;
 using Aurigraph.Runs;
 using Aurigraph.Runs.Progress;
@@ -21,7 +20,6 @@ internal sealed class ReferenceRunner : IDisposable
     private readonly IProgressDisplay _display;
     private readonly CancellationToken _cancellation;
     private readonly List<string> _disturbed = [];
-    private readonly List<double> _checkTimes = [];
     private bool _keepsFolder;
 
     /// <summary>Creates the folder.</summary>
@@ -41,9 +39,6 @@ internal sealed class ReferenceRunner : IDisposable
 
     /// <summary>The networks whose best run was still disturbed.</summary>
     public IReadOnlyList<string> Disturbed => _disturbed;
-
-    /// <summary>The speed of the machine before each run. Only after the networks have run.</summary>
-    public SpeedDrift Drift => new(_checkTimes);
 
     /// <summary>Throws if the reference networks do not fit.</summary>
     /// <param name="memory">Bytes of memory that this process may use.</param>
@@ -103,7 +98,6 @@ internal sealed class ReferenceRunner : IDisposable
     {
         _display.Say($"{title}: {network.Name}.");
         LoadedScenario scenario = Load(network);
-        _checkTimes.Add(SpeedDrift.Time());
         LiveOutcome seen;
         try
         {

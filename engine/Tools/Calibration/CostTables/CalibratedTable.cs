@@ -35,6 +35,8 @@ public static class CalibratedTable
             Machine = MachineText(machine),
             Version = ProgramRelease.Version,
             Kernel = kernel,
+            MachineSpeed = result.Speed is null ? null : Rounded(result.Speed.Median),
+            MachineSpeedSpread = result.Speed is null ? null : Rounded(result.Speed.Spread),
             Application = result.Application,
             Costs = [.. reference.Costs.Select(cost => result.Costs.FirstOrDefault(m => m.Key == cost.Key) is { } measured
                 ? Statement(measured) : Unmeasured(cost))],

@@ -28,9 +28,12 @@ internal sealed record SiblingEffect(double Yield, double Busiest)
 
     private bool SharesCores => Yield < SiblingThreads.SharedBelow;
 
-    /// <summary>Returns the costs with all CPU times multiplied by <see cref="Factor"/>.</summary>
-    public CalibrationResult AddTo(CalibrationResult result) =>
-        Factor <= 1 ? result : result with { Costs = [.. result.Costs.Select(AddTo)] };
+    /// <summary>Returns the costs with all CPU times multiplied by <see cref="Factor"/>. They then apply at a lower speed.</summary>
+    public CalibrationResult AddTo(CalibrationResult result) => Factor <= 1 ? result : result with
+    {
+        Costs = [.. result.Costs.Select(AddTo)],
+        Speed = result.Speed is { } speed ? speed with { Median = speed.Median / Factor } : null,
+    };
 
     /// <summary>The same for one cost.</summary>
     public MeasuredCost AddTo(MeasuredCost cost) =>

@@ -1,5 +1,6 @@
 using Aurigraph.Calibration.Calibrating;
 using Aurigraph.Calibration.CostTables;
+using Aurigraph.Calibration.Machines;
 using Aurigraph.Experiment;
 using Aurigraph.Measurement;
 using Aurigraph.Runs;
@@ -14,11 +15,14 @@ using Aurigraph.Worlds;
 
 namespace Aurigraph.Calibration.Projection;
 
-/// <summary>The projection of a live run. It is complete before the run starts, so nothing that the run measures can enter it.</summary>
+/// <summary>The projection of a live run. It is complete before the run starts, so nothing that the run measures can enter it. A
+/// second simulation afterwards takes only the speed of the machine from the run, and its figures are kept apart.</summary>
 public sealed class LiveProjection
 {
     private readonly RunFigures[] _simulated;
     private readonly double? _latencyMs;
+    private readonly double? _speedOfCosts;
+    private readonly CancellationToken _cancellation;
     private readonly ProjectionBasis _basis;
     private readonly IReadOnlyList<string> _guesses;
     private readonly Warning[] _warnings;
@@ -36,6 +40,7 @@ public sealed class LiveProjection
         double factor = pilot?.CpuFactor ?? 1;
         ScenarioReading reading = scenario.Read(factor);
         ExperimentDefinition experiment = reading.Experiment!;
+        (_speedOfCosts, _cancellation) = (pilot is null ? experiment.Costs.MachineSpeed : pilot.MachineSpeed, cancellation);
         ExperimentDefinition[] variants = [experiment, Scaled(experiment, -1), Scaled(experiment, 1)];
         _simulated = [.. variants.AsParallel().AsOrdered().Select(e => Simulate(e, cancellation))];
         cancellation.ThrowIfCancellationRequested();
@@ -82,12 +87,13 @@ public sealed class LiveProjection
     public RunResult AddTo(RunResult measured, ExperimentDefinition experiment)
     {
         var live = new RunFigures(measured, experiment);
+        RunFigures? atSpeed = AtSpeedOf(measured);
         Bottleneck bottleneck = _simulated[0].Result.Bottleneck;
         string machine = measured.Cluster is [var host] ? $"host {host.Id}" : "this machine";
         return measured with
         {
-            Projection = Beside(live, run => run.Totals(_latencyMs)),
-            ProjectionStages = Beside(live, run => run.Stages()),
+            Projection = Beside(live, atSpeed, run => run.Totals(_latencyMs)),
+            ProjectionStages = Beside(live, atSpeed, run => run.Stages()),
             ProjectionBasis = _basis,
             // Live runs have this name for the machine.
             ProjectedBottleneck =
@@ -129,11 +135,21 @@ public sealed class LiveProjection
         return latency;
     }
 
-    private ProjectedFigure[] Beside(RunFigures live, Func<RunFigures, IReadOnlyList<(string Name, double? Value)>> figures)
+    /// <summary>Null if a speed is not known, or if the user does not wait for the simulation.</summary>
+    private RunFigures? AtSpeedOf(RunResult measured) =>
+        SpeedChange.Between(_speedOfCosts, measured.MachineSpeed?.Relative) is { } change
+        && Simulate(change.On(_simulated[0].Experiment), _cancellation) is { Result.Partial: false } whole ? whole : null;
+
+    private ProjectedFigure[] Beside(
+        RunFigures live, RunFigures? atSpeed, Func<RunFigures, IReadOnlyList<(string Name, double? Value)>> figures)
     {
         IReadOnlyList<(string Name, double? Value)>[] projected = [.. _simulated.Select(figures)];
+        IReadOnlyList<(string Name, double? Value)>? corrected = atSpeed is null ? null : figures(atSpeed);
         return [.. figures(live).Select((figure, i) => new ProjectedFigure(
-            figure.Name, projected[0][i].Value, projected.Min(p => p[i].Value), projected.Max(p => p[i].Value), figure.Value))];
+            figure.Name, projected[0][i].Value, projected.Min(p => p[i].Value), projected.Max(p => p[i].Value), figure.Value)
+        {
+            AtMeasuredSpeed = corrected?[i].Value,
+        })];
     }
 
     /// <summary>Raises or lowers all costs by their uncertainty.</summary>

@@ -17,6 +17,9 @@ public sealed record PilotFit(double CpuFactor, double MeasuredCores, double Sim
     /// <summary>Limits a step where CPU time hardly follows the costs, as on saturated cores.</summary>
     private const double SlopeMin = 0.2;
 
+    /// <summary>The speed of the machine during the pilot, at which the corrected costs apply; null if it is not known.</summary>
+    public double? MachineSpeed { get; init; }
+
     /// <summary>Whether the factor explains the measured CPU time.</summary>
     public bool Matches => Math.Abs(SimulatedCores - MeasuredCores) <= Tolerance * MeasuredCores;
 

@@ -34,7 +34,7 @@ internal static class PilotRun
         cancellation.ThrowIfCancellationRequested();
         var fit = PilotFit.Of(new RunFigures(seen.Result, pilot).Cores, factor => SimulatedCores(projected, factor, cancellation));
         display.Say(fit.ToString());
-        return fit;
+        return fit with { MachineSpeed = seen.Result.MachineSpeed?.Relative };
     }
 
     /// <summary>Cores that the nodes use in a simulation of the pilot.</summary>

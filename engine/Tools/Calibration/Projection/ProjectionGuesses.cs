@@ -28,6 +28,8 @@ internal static class ProjectionGuesses
             Invariant($"A transaction writes {costs.StateBytesPerTransaction.Bytes} bytes of state ")
                 + Invariant($"and reads {costs.StoreReadsPerTransaction:0.##} accounts."),
         ];
+        if (pilot is null && costs.MachineSpeed is null)
+            guesses.Add("The machine is as fast as during its calibration. The table has no `machineSpeed`; calibrate again to get one.");
         if (inProcess)
             guesses.Add("Containers have their own processes and quotas. With --in-process they do not, so CPU time and memory differ.");
         return guesses;

@@ -23,10 +23,9 @@ internal sealed record RunFigures(RunResult Result, ExperimentDefinition Experim
     /// <param name="latencyMs">The part of finality that an emulated network accounts for; null if unknown.</param>
     public IReadOnlyList<(string Name, double? Value)> Totals(double? latencyMs)
     {
-        double tps = Result.Throughput.CommittedTps;
         List<(string Name, double? Value)> figures =
         [
-            ("throughput.committedTps", tps),
+            ("throughput.committedTps", Result.Throughput.CommittedTps),
             ("finality.p50", Result.Finality.P50),
             ("finality.p95", Result.Finality.P95),
             ("finality.p99", Result.Finality.P99),
@@ -35,7 +34,7 @@ internal sealed record RunFigures(RunResult Result, ExperimentDefinition Experim
             ("storage.cacheHitRatio", Result.Storage.CacheHitRatio),
             ("storage.readsPerTransaction", Result.Storage.ReadsPerTransaction),
             (ProjectedFigure.P50WithoutWaits, Result.Delays?.WithoutTimersP50 - latencyMs),
-            (ProjectedFigure.CpuPerTransaction, tps > 0 ? Cores / tps * 1e3 : null),
+            (ProjectedFigure.CpuPerTransaction, CpuFigures.Of(Cores, Result.Throughput.CommittedTps).PerTransactionMs),
             ("cpu.cores", Cores),
         ];
         foreach ((NodeRole role, string name) in Roles.Where(r => Experiment.Deployment.Nodes(r.Role).Any()))

@@ -8,4 +8,8 @@ namespace Aurigraph.Testbed.Hosts;
 /// <param name="ThrottledMs">Time for which each container was throttled, in milliseconds.</param>
 /// <param name="MemoryKills">Number of processes that were killed in each container because it ran out of memory.</param>
 public sealed record HostLimits(
-    IReadOnlyList<Warning> Warnings, IReadOnlyDictionary<string, double> ThrottledMs, IReadOnlyDictionary<string, long> MemoryKills);
+    IReadOnlyList<Warning> Warnings, IReadOnlyDictionary<string, double> ThrottledMs, IReadOnlyDictionary<string, long> MemoryKills)
+{
+    /// <summary>The speed of the host's cores during the load.</summary>
+    public IReadOnlyList<SpeedRow> Speed { get; init; } = [];
+}

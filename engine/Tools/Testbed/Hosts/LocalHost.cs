@@ -12,6 +12,7 @@ using Aurigraph.Storage.Machines;
 using Aurigraph.Testbed.Audits;
 using Aurigraph.Testbed.Budgets;
 using Aurigraph.Testbed.Processes;
+using Aurigraph.Testbed.Speed;
 using Aurigraph.Testbed.Systems;
 using Aurigraph.Units;
 using Aurigraph.Worlds.Journal;
@@ -35,6 +36,7 @@ public sealed class LocalHost : IRunHost
     private readonly ProcessGroup<INodeProcess> _processes;
     private MappedJournal? _journal;
     private LoadDriver? _driver;
+    private SpeedSampler? _speed;
     private Warning? _exportWarning;
 
     /// <summary>Creates the control groups. No node runs yet.</summary>
@@ -159,7 +161,11 @@ public sealed class LocalHost : IRunHost
     }
 
     /// <inheritdoc/>
-    public void StartLoad(VirtualTime start) => _driver?.Start(start);
+    public void StartLoad(VirtualTime start)
+    {
+        _speed = new SpeedSampler(start, _experiment.LoadTime);
+        _driver?.Start(start);
+    }
 
     /// <inheritdoc/>
     public Task EndLoadAsync(bool submitsRest) =>
@@ -171,7 +177,10 @@ public sealed class LocalHost : IRunHost
     /// <inheritdoc/>
     public Task<HostLimits?> LimitsAsync() => Task.FromResult<HostLimits?>(new HostLimits(
         [.. _budgets.Warnings.Prepend(_exportWarning).Append(_disk.Warning).OfType<Warning>()],
-        _budgets.ThrottledMs(), _budgets.MemoryKills()));
+        _budgets.ThrottledMs(), _budgets.MemoryKills())
+    {
+        Speed = _speed?.Stop() ?? [],
+    });
 
     /// <inheritdoc/>
     public Task<IReadOnlyList<DiskSurvey>?> SurveyAsync(IReadOnlyList<NodeId> nodes) => Task.Run<IReadOnlyList<DiskSurvey>?>(() =>
@@ -187,6 +196,7 @@ public sealed class LocalHost : IRunHost
         if (_driver is not null)
             await _driver.DisposeAsync().ConfigureAwait(false);
         _journal?.Dispose();
+        _speed?.Dispose();
         await _processes.DisposeAsync().ConfigureAwait(false);
         _budgets.Dispose();
         _janitor.Dispose();

@@ -33,6 +33,14 @@ internal sealed partial class LinuxCalls() : UnixCalls(stopSignal: 19, continueS
     public override int CurrentCore => Math.Max(0, GetCore());
 
     /// <inheritdoc/>
+    public override IReadOnlyList<int> AllowedCores()
+    {
+        byte[] mask = new byte[MaskBytes];
+        return GetAffinity(0, MaskBytes, mask) != 0 ? []
+            : [.. Enumerable.Range(0, MaskBytes * 8).Where(core => (mask[core / 8] & (1 << (core % 8))) != 0)];
+    }
+
+    /// <inheritdoc/>
     public override bool BindToCore(int core)
     {
         if (core >= MaskBytes * 8)
@@ -83,6 +91,10 @@ internal sealed partial class LinuxCalls() : UnixCalls(stopSignal: 19, continueS
     [LibraryImport("libc", EntryPoint = "sched_getcpu")]
     [DefaultDllImportSearchPaths(DllImportSearchPath.SafeDirectories)]
     private static partial int GetCore();
+
+    [LibraryImport("libc", EntryPoint = "sched_getaffinity")]
+    [DefaultDllImportSearchPaths(DllImportSearchPath.SafeDirectories)]
+    private static partial int GetAffinity(int thread, nint bytes, [Out] byte[] mask);
 
     [LibraryImport("libc", EntryPoint = "sched_setaffinity")]
     [DefaultDllImportSearchPaths(DllImportSearchPath.SafeDirectories)]

@@ -33,6 +33,9 @@ internal abstract class SystemCalls
     /// <summary>The core that the calling thread runs on; 0 if the system does not tell.</summary>
     public virtual int CurrentCore => 0;
 
+    /// <summary>The cores that the calling thread may run on; empty if the system does not tell.</summary>
+    public virtual IReadOnlyList<int> AllowedCores() => [];
+
     /// <summary>Binds the calling thread to a core, and returns whether it is bound.</summary>
     public virtual bool BindToCore(int core) => false;
 

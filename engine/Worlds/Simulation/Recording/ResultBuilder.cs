@@ -39,6 +39,7 @@ internal sealed class ResultBuilder(SimulatedWorld world, RunIdentity identity, 
         return result.With(operations) with
         {
             Bottleneck = BottleneckRule.OrStream(result.Bottleneck, FullestStream(result)),
+            Cpu = CpuFigures.Of(containers.Sum(c => c.CpuUtilisation * c.Cores), result.Throughput.CommittedTps),
             FinalityCorrected = _recorder.Transactions.FinalityCorrected(world.Experiment.Workload, _end)?.ToDistribution(),
             Steadiness = result.Steadiness! with { Fills = world.Fills.Series(), Lags = world.Lags.Series() },
             Standstills = [.. result.Standstills.Select(span => span with { Checkpointing = Checkpointing(span) })],

@@ -50,7 +50,7 @@ internal sealed record PairedRun(ReferenceRun Live, CountedRun Counted)
         {
             double window = Live.Experiment.Duration.Nanoseconds;
             double cores = Live.OutsideCores + (Live.Experiment.Workload.Protocol.Polls() ? 0 : IdleCores);
-            return new Observation(NameOf("the host"), AsCommitted(Counted.Hosts), cores * window, NoiseCoresOutside * window);
+            return new Observation(NameOf("the host"), Weighted(AsCommitted(Counted.Hosts)), cores * window, NoiseCoresOutside * window);
         }
     }
 
@@ -163,8 +163,11 @@ internal sealed record PairedRun(ReferenceRun Live, CountedRun Counted)
     {
         CostCounts ofCpu = counts.Only(cost => cost.Unit == NodeCostUnit.Cpu);
         double expected = ofCpu.Price(cost => cost.In(Counted.Experiment.Costs));
-        return new Observation(NameOf(part), ofCpu, nanoseconds, (NoiseShare * expected) + (NoiseNsPerProcess * processes));
+        return new Observation(NameOf(part), Weighted(ofCpu), nanoseconds, (NoiseShare * expected) + (NoiseNsPerProcess * processes));
     }
+
+    /// <summary>Work counts for more in a run whose machine was slower, so that all runs lead to the costs at one speed.</summary>
+    private CostCounts Weighted(CostCounts counts) => counts.Changed((cost, count) => count / Live.Speed.FactorOf(cost));
 
     private string NameOf(string part) => $"{part.ToLowerInvariant()} of `{Live.Experiment.Name}`";
 }

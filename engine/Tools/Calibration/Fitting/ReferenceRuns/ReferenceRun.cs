@@ -1,3 +1,4 @@
+using Aurigraph.Calibration.Machines;
 using Aurigraph.Experiment;
 using Aurigraph.Testbed;
 using Aurigraph.Units;
@@ -19,6 +20,9 @@ public sealed record ReferenceRun(
 
     /// <inheritdoc cref="LiveOutcome.OutsideCores"/>
     public double OutsideCores { get; init; }
+
+    /// <summary>The speed of the machine in this run, relative to the speed for which the costs are fitted.</summary>
+    public SpeedChange Speed { get; init; } = SpeedChange.None;
 
     /// <summary>Takes the figures of a live run in which something became final.</summary>
     public static ReferenceRun Of(ExperimentDefinition experiment, LiveOutcome seen) => new(

@@ -33,7 +33,7 @@ internal sealed class ReferenceSource(IReadOnlyList<ReferenceRun> live, CostTabl
     public IReadOnlyList<ExperimentDefinition> Experiments(IReadOnlyList<CostEstimate> costs)
     {
         CostTable table = TableWith(costs);
-        return [.. live.Select(run => run.Experiment with { Costs = table })];
+        return [.. live.Select(run => run.Speed.On(run.Experiment with { Costs = table }))];
     }
 
     /// <inheritdoc/>
@@ -76,7 +76,7 @@ internal sealed class ReferenceSource(IReadOnlyList<ReferenceRun> live, CostTabl
     {
         Observation time = pair.Driver;
         CostCounts shared = time.Counts.Only(cost => ReferencePriors.Driver.All(prior => prior.Cost != cost));
-        return time with { Known = shared.Price(cost => cost.In(pair.Counted.Experiment.Costs)) };
+        return time with { Known = shared.Price(cost => cost.In(pair.Counted.Experiment.Costs) * pair.Live.Speed.FactorOf(cost)) };
     }
 
     private IEnumerable<PairedRun> Pairs(IReadOnlyList<CountedRun> runs) => live.Zip(runs, (run, counted) => new PairedRun(run, counted));
@@ -85,7 +85,8 @@ internal sealed class ReferenceSource(IReadOnlyList<ReferenceRun> live, CostTabl
     {
         NodeUse[] nodes = [.. live.SelectMany(run => run.Nodes.Values)];
         double allocated = nodes.Sum(node => (double)node.InWindow.Runtime.AllocatedBytes);
-        double paused = nodes.Sum(node => (double)node.InWindow.Runtime.PauseNanoseconds);
+        double paused = live.Sum(run =>
+            run.Speed.FactorOf(NodeCost.Collection) * run.Nodes.Values.Sum(node => node.InWindow.Runtime.PauseNanoseconds));
         double collection = paused / Math.Max(1, allocated) * NodeCosts.CollectionBytes;
         return CostEstimate.Around(NodeCost.Collection, collection, collection / 2);
     }
