@@ -74,9 +74,13 @@ public sealed partial class ChangeRule
         (IReadOnlyList<ComparedFigure> figures, string? error) = comparison.Find(Metric);
         if (error is not null)
             throw new FormatException($"{Expression}: {error}");
-        double factor = Unit == "%" ? 0.01 : Factor(figures.Count > 0 ? figures[0].Metric : Metric);
+        double factor = Factor(figures.Count > 0 ? figures[0].Metric : Metric);
         return [.. figures.Select(f => Judge(f, factor, comparison.IsRepetition))];
     }
+
+    /// <summary>Applies the rule to one figure.</summary>
+    /// <exception cref="FormatException">The figure does not have the unit of the rule.</exception>
+    internal ChangeOutcome Judge(ComparedFigure figure) => Judge(figure, Factor(figure.Metric), isRepetition: false);
 
     private static ChangeRule BeyondNoise(string expression)
     {
@@ -123,6 +127,8 @@ public sealed partial class ChangeRule
 
     private double Factor(string path)
     {
+        if (Unit == "%")
+            return 0.01;
         Dictionary<string, double> units = MetricTable.UnitOf(path) switch
         {
             MetricUnit.Milliseconds => Milliseconds,

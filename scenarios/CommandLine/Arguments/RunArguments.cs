@@ -71,6 +71,7 @@ internal sealed class RunArguments
 
     private readonly SlowdownOption _slowdown = new(takesAuto: true);
     private HostOptions? _hosts;
+    private AgainstOptions? _against;
 
     /// <summary>Adds the options to the command.</summary>
     public void AddTo(Command command)
@@ -80,6 +81,7 @@ internal sealed class RunArguments
             _inProcess, _keep, _compare, _costs, _noPilot, _emulateNetwork])
             command.Add(option);
         _slowdown.AddTo(command);
+        _against = new AgainstOptions(command);
         _hosts = new HostOptions(command, "With --live: runs the containers on the hosts that the scenario names", _live);
         command.Validators.Add(Validate);
     }
@@ -93,6 +95,7 @@ internal sealed class RunArguments
         return new RunRequest(parsed.GetValue(_file)!, parsed.GetValue(_output)!, CommonArguments.Overrides(set, parsed.GetValue(_seed)))
         {
             ChoosesSlowdown = _slowdown.IsAuto(parsed.CommandResult),
+            Against = _against!.Read(parsed),
             Details = parsed.GetValue(_details),
             Json = parsed.GetValue(_json),
             Stream = parsed.GetValue(_stream),
@@ -148,6 +151,9 @@ internal sealed record RunRequest(string File, string Output, IReadOnlyList<stri
 
     /// <summary>Whether to take the smallest slowdown at which this machine carries the run.</summary>
     public bool ChoosesSlowdown { get; init; }
+
+    /// <summary>The other build to compare this one with; null for a single run.</summary>
+    public AgainstRequest? Against { get; init; }
 
     /// <summary>Starts the coordinator of a live run on a cluster; null for other runs.</summary>
     public Func<HostCluster>? Listen { get; init; }

@@ -57,6 +57,8 @@ internal static class RunCommand
         try
         {
             using var interrupt = new Interrupt();
+            if (request.Against is { } against)
+                return RunAgainst.Run(scenario, request, against, interrupt.Token);
             RunReport.EnsureWritable(folder);
             history.EnsureUsable(folder);
             JUnitFile.EnsureWritable(request.JUnit);

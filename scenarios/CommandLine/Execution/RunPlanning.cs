@@ -28,7 +28,7 @@ internal static class RunPlanning
         if (request.Live is not { } live || request.Listen is not null)
             return Accepts(scenario) ? scenario : null;
         if (!request.ChoosesSlowdown)
-            return Accepts(scenario) ? WithOverload(scenario, request.Output) : null;
+            return Accepts(scenario) ? WithOverload(scenario, request) : null;
         var auto = new AutoSlowdown(scenario, request.Output);
         bool isLong = auto.Estimated.Experiment.LoadTime.Seconds > LongSeconds;
         if (!Accepts(isLong ? auto.Estimated : scenario))
@@ -37,10 +37,11 @@ internal static class RunPlanning
         return isLong || Accepts(chosen) ? chosen : null;
     }
 
-    /// <summary>Prints the warning of an overload now, and adds it to those of the result.</summary>
-    private static LoadedScenario WithOverload(LoadedScenario scenario, string folder)
+    /// <summary>Prints the warning of an overload now, and adds it to those of the result. Two builds may well be compared under
+    /// overload.</summary>
+    private static LoadedScenario WithOverload(LoadedScenario scenario, RunRequest request)
     {
-        if (MachineFit.Check(scenario.Experiment, folder) is not Warning overload)
+        if (request.Against is not null || MachineFit.Check(scenario.Experiment, request.Output) is not Warning overload)
             return scenario;
         Terminal.Warn($"warning: {overload.Code}: {overload.Text}");
         ScenarioWarning[] warnings = [new(overload.Code, overload.Text), .. scenario.Reading.Warnings];

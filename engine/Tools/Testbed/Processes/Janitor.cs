@@ -7,14 +7,16 @@ namespace Aurigraph.Testbed.Processes;
 /// ends when the run dies. Windows has none.</summary>
 internal sealed class Janitor : IDisposable
 {
-    // The first argument is the folder to delete, or empty. The others are control groups, which must be empty to be removed.
+    // The first argument is the folder to delete, and the second a process to kill; both may be empty. The others are control groups,
+    // which must be empty to be removed.
     // The pause lets nodes outside of control groups end: they do when their standard input does.
     private const string Script = """
         exec >/dev/null 2>&1
         trap '' HUP INT QUIT TERM
         read -r _
         folder=$1
-        shift
+        [ -z "$2" ] || kill -KILL "$2"
+        shift 2
         for group; do xargs kill -KILL < "$group/cgroup.procs"; done
         for _ in 1 2 3 4 5; do
           sleep 1
@@ -28,15 +30,24 @@ internal sealed class Janitor : IDisposable
     /// <summary>Starts to wait.</summary>
     /// <param name="folder">The folder of the run; null if it is to be kept.</param>
     /// <param name="groups">The folders of the run's control groups.</param>
-    public Janitor(string? folder, IEnumerable<string> groups)
+    /// <param name="process">A process that must not outlive the run; null for none.</param>
+    public Janitor(string? folder, IEnumerable<string> groups, int? process = null)
     {
         if (SystemCalls.Current.DetachedShell is not [_, ..] shell)
             return;
-        _shell = Process.Start(new ProcessStartInfo(shell[0], [.. shell.Skip(1), "-c", Script, "janitor", folder ?? "", .. groups])
+        string[] arguments = [folder ?? "", FormattableString.Invariant($"{process}"), .. groups];
+        _shell = Process.Start(new ProcessStartInfo(shell[0], [.. shell.Skip(1), "-c", Script, "janitor", .. arguments])
         {
             RedirectStandardInput = true,
             UseShellExecute = false,
         });
+    }
+
+    /// <summary>Has the janitor clean up now, and waits the few seconds that it takes.</summary>
+    public void CleanUp()
+    {
+        _shell?.StandardInput.Close();
+        _shell?.WaitForExit();
     }
 
     /// <summary>Dismisses the janitor: the run cleans up itself.</summary>

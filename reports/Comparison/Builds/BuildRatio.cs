@@ -1,0 +1,50 @@
+using MathNet.Numerics.Distributions;
+
+namespace Aurigraph.Reports.Comparison.Builds;
+
+/// <summary>A figure of this build divided by the same figure of another build, at equal speed of the machine.</summary>
+/// <remarks>This is an analysis of covariance on logarithms. How strongly a figure follows the speed is estimated from the runs of each
+/// build, because it differs: CPU time follows it, memory hardly does, and throughput does only if the cores limit it. The interval
+/// includes the error of that estimate.</remarks>
+/// <param name="Other">The geometric mean of the other build's figure, converted to the mean speed of all runs.</param>
+/// <param name="Estimate">The ratio; above 0.</param>
+/// <param name="Low">The lower end of its 95 % interval.</param>
+/// <param name="High">The upper end.</param>
+public sealed record BuildRatio(double Other, double Estimate, double Low, double High)
+{
+    /// <summary>The figure of this build, at the same speed as <see cref="Other"/>.</summary>
+    public double Own => Other * Estimate;
+
+    /// <summary>Whether the interval rules out that the builds are equal.</summary>
+    public bool IsClear => Low > 1 || High < 1;
+
+    /// <summary>Compares the runs of two builds, at least two of each. All figures and speeds must be above 0.</summary>
+    public static BuildRatio Of(IReadOnlyList<(double Figure, double Speed)> own, IReadOnlyList<(double Figure, double Speed)> other)
+    {
+        (Sample mine, Sample theirs) = (new(own), new(other));
+        (double Figure, double Speed)[] deviations = [.. mine.Deviations, .. theirs.Deviations];
+        double speedSquares = deviations.Sum(run => run.Speed * run.Speed);
+        bool speedVaries = speedSquares > 1e-12;
+        double slope = speedVaries ? deviations.Sum(run => run.Speed * run.Figure) / speedSquares : 0;
+        int freedom = deviations.Length - (speedVaries ? 3 : 2);
+        double variance = deviations.Sum(run => Math.Pow(run.Figure - (slope * run.Speed), 2)) / freedom;
+
+        double speedGap = mine.Speed - theirs.Speed;
+        double difference = mine.Figure - theirs.Figure - (slope * speedGap);
+        double weight = (1.0 / own.Count) + (1.0 / other.Count) + (speedVaries ? speedGap * speedGap / speedSquares : 0);
+        double margin = StudentT.InvCDF(0, 1, freedom, 0.975) * Math.Sqrt(variance * weight);
+        return new BuildRatio(Math.Exp(theirs.Figure + (slope * speedGap / 2)),
+            Math.Exp(difference), Math.Exp(difference - margin), Math.Min(double.MaxValue, Math.Exp(difference + margin)));
+    }
+
+    /// <summary>The logarithms of one build's runs: their means, and how far each run is from them.</summary>
+    private sealed class Sample(IReadOnlyList<(double Figure, double Speed)> runs)
+    {
+        public double Figure { get; } = runs.Average(run => Math.Log(run.Figure));
+
+        public double Speed { get; } = runs.Average(run => Math.Log(run.Speed));
+
+        public IEnumerable<(double Figure, double Speed)> Deviations =>
+            runs.Select(run => (Math.Log(run.Figure) - Figure, Math.Log(run.Speed) - Speed));
+    }
+}
