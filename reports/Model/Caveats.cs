@@ -50,8 +50,19 @@ public sealed class Caveats
     {
         ArgumentNullException.ThrowIfNull(result);
         return new Caveats(StandIn.Of(result.Software, result.FailedCheck, isLive: result.Mode == "live"),
-            Scale(result.Slowdown, ScaleModelText.Meaning(result))) { Application = NamedApplication.Of(result) };
+            [.. result.Warnings.Select(From).OfType<Caveat>(), .. Scale(result.Slowdown, ScaleModelText.Meaning(result))])
+        {
+            Application = NamedApplication.Of(result),
+        };
     }
+
+    /// <summary>The caveat for a warning that changes the meaning of every figure; null for other warnings.</summary>
+    internal static Caveat? From(Warning warning) => warning.Code switch
+    {
+        Warning.Void => new Caveat("void", warning.Text),
+        Warning.DisksFaster => new Caveat("disks", warning.Text),
+        _ => null,
+    };
 
     /// <summary>For measurements of real nodes that run this scenario.</summary>
     public static Caveats OfLive(ExperimentDefinition scenario)

@@ -133,6 +133,8 @@ public static class SummaryDocument
     private static JsonObject WithSpeed(JsonObject document, RunResult result)
     {
         document.Insert(document.IndexOf("health"), "cpu", SpeedDocument.Of(result.Cpu));
+        if (result.EmulatesHardware)
+            document.Insert(document.IndexOf("version"), "emulatedHardware", true);
         if (result.MachineSpeed is { } speed)
             document.Insert(document.IndexOf("health"), "machineSpeed", SpeedDocument.Of(speed));
         return document;

@@ -38,7 +38,8 @@ internal static class ConsoleSummary
     {
         List<Fact> facts = [.. Figures(result, options.HasDetails), .. Advice(result, options), .. Checks(result, options.HasDetails)];
         List<Fact> closing = [.. options.HasDetails ? Details(result, experiment, options) : [], .. Closing(result, options)];
-        Warning[] warnings = [.. result.Warnings.Where(w => options.HasDetails || result.Diagnosis is null || !Symptoms.Contains(w.Code))];
+        Warning[] warnings = [.. result.Warnings.Where(w => Caveats.From(w) is null)
+            .Where(w => options.HasDetails || result.Diagnosis is null || !Symptoms.Contains(w.Code))];
         int room = linesMax - facts.Count - closing.Count;
         int forThresholds = options.HasDetails ? int.MaxValue : Math.Clamp(room - Math.Min(1, warnings.Length), 2, ThresholdsMax);
         string? missing = options.HasDetails || result.Thresholds.Count > 0 ? PlannedLoad.MissingThreshold(result, experiment) : null;

@@ -1,6 +1,7 @@
 using System.Globalization;
 using Aurigraph.Measurement;
 using Aurigraph.Reports.Thresholds;
+using Aurigraph.Units;
 
 namespace Aurigraph.Reports.Text;
 
@@ -16,12 +17,20 @@ public static class ScaleModelText
         "This shows function, memory and CPU per message at the true size. It does not show throughput at full speed.";
 
     /// <summary>The same, and how thresholds were judged if the model changes any of their limits.</summary>
-    internal static string Meaning(RunResult result) => Meaning(result.Slowdown)
+    internal static string Meaning(RunResult result) => (result.EmulatesHardware ? OfHardware(result) : Meaning(result.Slowdown))
         + (result.Thresholds.Any(t => t.ScaledLimit is not null) ? " Thresholds on times and rates are scaled in the same way." : "");
 
     /// <summary>A threshold as written, with its limit in the model if that differs.</summary>
     internal static string Threshold(ThresholdOutcome outcome) => outcome.ScaledLimit is { } limit
         ? $"{outcome.Expression} ({MetricText.Format(Verdict.MetricOf(outcome.Expression), limit)} in this model)" : outcome.Expression;
+
+    private static string OfHardware(RunResult result)
+    {
+        string atFullSpeed = result.Warnings.Any(w => w.Code is Warning.Void) ? ""
+            : $" The committed rate stands for {NumberFormat.Short(result.Throughput.CommittedTps * result.Slowdown)} TPS at full speed.";
+        return $"Cores, disks, network, timers and load are {Factor(result.Slowdown)} times slower; figures are as measured.{atFullSpeed} "
+            + "Slow motion does not show finality, or contention between many cores.";
+    }
 
     private static string Factor(double slowdown) => slowdown.ToString("0.######", CultureInfo.InvariantCulture);
 }

@@ -34,7 +34,8 @@ public sealed record Verdict(string Sentence, string Beneath, bool Holds)
     }
 
     private static string Cut(RunResult result) => ClusterText.Losses(result) is { Length: > 0 } losses ? losses
-        : result.Partial ? $"The run was cut short after {NumberFormat.Seconds(ResultCompletion.RunSeconds(result))}. " : "";
+        : result.Partial ? $"The run was cut short after {NumberFormat.Seconds(ResultCompletion.RunSeconds(result))}. "
+        : result.Warnings.Any(w => w.Code is Warning.Void) ? "The run is void. " : "";
 
     private static string Plan(RunResult result, ExperimentDefinition experiment) =>
         RunJudgement.WaitedForLeader(result, experiment) ? ShortWarmup.Of(result, experiment)!.Sentence + " " : "";

@@ -18,6 +18,9 @@ public sealed record RunResult
     /// <summary>The factor by which the run was a slowed scale model; 1 at full speed. Figures are as measured.</summary>
     public double Slowdown { get; init; } = 1;
 
+    /// <summary>Whether a live run had all budgets of its scenario, divided by the slowdown.</summary>
+    public bool EmulatesHardware { get; init; }
+
     /// <summary>How clients submitted, as in <c>workload.client.protocol</c>.</summary>
     public string ClientProtocol { get; init; } = "driver";
 
@@ -461,6 +464,15 @@ public sealed record Bottleneck(string Resource, string Where, double Utilisatio
 /// <param name="Text">A sentence.</param>
 public sealed record Warning(string Code, string Text)
 {
+    /// <summary>The code for a run on emulated hardware whose figures say nothing about the design.</summary>
+    public const string Void = "live.void";
+
+    /// <summary>The code for a budget that a run on emulated hardware does not enforce.</summary>
+    public const string NotEmulated = "live.not-emulated";
+
+    /// <summary>The code for a live run that did more than the disks of its design could.</summary>
+    public const string DisksFaster = "live.disks-faster";
+
     /// <summary>Code of the warning that names nodes which did not catch up. The first screen always shows it.</summary>
     public const string NotCaughtUp = "run.not-caught-up";
 }

@@ -14,7 +14,7 @@ namespace Aurigraph.Testbed;
 
 /// <summary>Builds the result of a live run from its records. Values that a live run does not measure are null, or 0 where the format has
 /// no null. The warnings name them.</summary>
-internal sealed class LiveResultBuilder(
+internal sealed partial class LiveResultBuilder(
     ExperimentDefinition experiment, RunIdentity identity, RunReplay run, ProcessGroup<IRunHost> hosts, ProcessorUsage processors,
     LiveRunFacts facts)
 {
@@ -47,8 +47,16 @@ internal sealed class LiveResultBuilder(
             Warnings: [.. facts.Warnings, .. Notes()],
             Resources: Resources(),
             Faults: [.. facts.Faults.Select(f => f with { EndMs = Math.Min(f.EndMs, run.End.Milliseconds) })],
-            OtherResources: [.. hosts.All.GroupBy(h => h.Machine.Hardware).Select(h => MachineCores([.. h])), .. Loops()]));
-        return result with { Cpu = UsageLog.PerTransaction(run.Usage.Values, _window.Start, _window.End, result.Throughput.CommittedTps) };
+            OtherResources:
+            [
+                .. hosts.All.GroupBy(h => h.Machine.Hardware).Select(h => MachineCores([.. h])),
+                .. Loops().Concat(EmulatedHosts(containers)).Select(use => use with { Utilisation = Math.Min(1, use.Utilisation) }),
+            ]));
+        return WithBudgets(result with
+        {
+            Cpu = UsageLog.PerTransaction(run.Usage.Values, _window.Start, _window.End, result.Throughput.CommittedTps),
+            MachineSpeed = facts.Speed,
+        });
     }
 
     private StorageFigures Storage(double stallMs)
@@ -77,7 +85,7 @@ internal sealed class LiveResultBuilder(
             {
                 Id = node,
                 Container = container.Id,
-                CpuUtilisation = used.CpuNanoseconds / (_window.Length.Nanoseconds * CoresOf(container)),
+                CpuUtilisation = CpuUse([used], _window.Length.Seconds, container),
                 MemoryPeak = memory.Total,
                 Memory = memory,
                 EgressBytes = used.SentBytes,
@@ -107,7 +115,7 @@ internal sealed class LiveResultBuilder(
                 Cores = container.Cores,
                 Host = container.Host,
                 Nodes = container.Nodes.Count,
-                CpuUtilisation = used.Sum(u => u.CpuNanoseconds) / (_window.Length.Nanoseconds * CoresOf(container)),
+                CpuUtilisation = CpuUse(used, window, container),
                 EgressUtilisation = used.Sum(u => u.SentBytes) / window / nic,
                 IngressUtilisation = used.Sum(u => u.ReceivedBytes) / window / nic,
                 DiskUtilisation = DiskShare(used, _window.Length.Nanoseconds),
@@ -142,7 +150,7 @@ internal sealed class LiveResultBuilder(
         double received = used.Sum(u => u.ReceivedBytes) / row.Seconds;
         return row with
         {
-            Cpu = used.Sum(u => u.CpuNanoseconds) / (row.Seconds * 1e9 * CoresOf(container)),
+            Cpu = CpuUse(used, row.Seconds, container),
             Disk = DiskShare(used, row.Seconds * 1e9),
             Egress = sent / experiment.Network.Nic.BytesPerSecond,
             Ingress = received / experiment.Network.Nic.BytesPerSecond,
@@ -150,6 +158,13 @@ internal sealed class LiveResultBuilder(
             IngressBytesPerSecond = received,
             Memory = Sum([.. used.Select(Memory)]),
         };
+    }
+
+    /// <summary>The share of a container's cores that some of its nodes used, without the idle work that was refunded to them.</summary>
+    private double CpuUse(UsageSample[] used, double seconds, Container container)
+    {
+        double refund = (facts.Emulation?.Refunds.GetValueOrDefault(container.Id) ?? 0) * used.Length / container.Nodes.Count;
+        return Math.Max(0, (used.Sum(u => u.CpuNanoseconds) / (seconds * 1e9)) - refund) / CoresOf(container);
     }
 
     private double CoresOf(Container container) =>
@@ -177,8 +192,8 @@ internal sealed class LiveResultBuilder(
     /// <summary>The CPU time of each event loop. Unlike that of a simulation, it includes wake-ups.</summary>
     private IEnumerable<Bottleneck> Loops() =>
         from node in run.Usage
-        let busy = (double)node.Value.Between(_window.Start, _window.End).Runtime.LoopNanoseconds
-        select new Bottleneck("cpu", node.Key.ToString(), Math.Min(1, busy / _window.Length.Nanoseconds)) { Part = "event-loop" };
+        let busy = experiment.Live.HardwareSlowdown * node.Value.Between(_window.Start, _window.End).Runtime.LoopNanoseconds
+        select new Bottleneck("cpu", node.Key.ToString(), busy / _window.Length.Nanoseconds) { Part = "event-loop" };
 
     /// <summary>The cores that the nodes and load drivers of one machine share.</summary>
     private Bottleneck MachineCores(IRunHost[] shared) => new("cpu", shared switch

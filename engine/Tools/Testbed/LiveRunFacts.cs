@@ -1,4 +1,5 @@
 using Aurigraph.Measurement;
+using Aurigraph.Testbed.Emulation;
 using Aurigraph.Worlds.Recording;
 
 namespace Aurigraph.Testbed;
@@ -35,6 +36,12 @@ internal sealed record LiveRunFacts
 
     /// <summary>Number of processes killed in each container because it ran out of memory.</summary>
     public required IReadOnlyDictionary<string, long> MemoryKills { get; init; }
+
+    /// <summary>The speed of the slowest machine; null if it was not sampled in the window.</summary>
+    public MachineSpeed? Speed { get; init; }
+
+    /// <summary>What the emulation of hardware did; null without one.</summary>
+    public EmulationFacts? Emulation { get; init; }
 
     /// <summary>Warnings for the report.</summary>
     public required IReadOnlyList<Warning> Warnings { get; init; }

@@ -78,15 +78,15 @@ internal sealed class RunRecords
             Lost = findings.Lost,
             ThrottledMs = limits.SelectMany(l => l.ThrottledMs).ToDictionary(),
             MemoryKills = limits.SelectMany(l => l.MemoryKills).ToDictionary(),
+            Speed = limits.Select(l => MachineSpeed.Of(l.Speed, _experiment.Warmup, _experiment.LoadTime)).MinBy(speed => speed?.Relative),
+            Emulation = limits.FirstOrDefault()?.Emulation,
             Warnings =
             [
                 .. Unsent(), .. hosts.Warnings(replay.Unproven), .. limits.SelectMany(l => l.Warnings), .. _faults.Warnings, .. Warnings,
                 .. BudgetCuts.Warnings(_experiment), .. findings.Warnings(), .. Lateness(), .. HistoryJudge.Warnings(operations),
             ],
         }).Build();
-        MachineSpeed? slowest = limits.Select(l => MachineSpeed.Of(l.Speed, _experiment.Warmup, _experiment.LoadTime))
-            .MinBy(speed => speed?.Relative);
-        return new LiveOutcome(result.With(operations) with { Cluster = hosts.Figures, MachineSpeed = slowest }, usage);
+        return new LiveOutcome(result.With(operations) with { Cluster = hosts.Figures }, usage);
     }
 
     private OperationFigures? JudgeOperations(RunReplay replay)

@@ -1,4 +1,5 @@
 using System.Collections.Concurrent;
+using Aurigraph.Storage.Faults;
 using Aurigraph.Storage.States;
 
 namespace Aurigraph.Storage;
@@ -7,12 +8,22 @@ namespace Aurigraph.Storage;
 public sealed class StorageCounters
 {
     private readonly ConcurrentQueue<Func<long>> _writers = new();
+    private readonly IEmulatedDisk? _emulated;
     private long _bytesWritten;
     private long _writes;
     private long _lookups;
     private long _dataBlocks;
     private long _otherBlocks;
     private long _blockBytes;
+
+    /// <summary>Counts for stores on a real disk.</summary>
+    public StorageCounters()
+        : this(emulated: null)
+    {
+    }
+
+    /// <summary>Also reports each lookup, write and sync to an emulated disk, which blocks the thread for its time.</summary>
+    internal StorageCounters(IEmulatedDisk? emulated) => (_emulated, SyncTimes) = (emulated, new SyncTimes { Emulated = emulated });
 
     /// <summary>Bytes of log, bodies, archive and checkpoints handed to the disk. Does not include what the state store rewrites in
     /// compactions.</summary>
@@ -46,20 +57,25 @@ public sealed class StorageCounters
     /// tell.</summary>
     public long WriterNanoseconds => _writers.Sum(clock => clock());
 
-    internal SyncTimes SyncTimes { get; } = new();
+    internal SyncTimes SyncTimes { get; }
 
     /// <summary>Counts a thread as a writer, by its CPU time in nanoseconds. A store has a fixed number of them.</summary>
     internal void AddWriter(Func<long> clock) => _writers.Enqueue(clock);
 
     internal void LookedUp(long accounts, LookupCost cost)
     {
+        _emulated?.LookedUp(cost);
         Interlocked.Add(ref _lookups, accounts);
         Interlocked.Add(ref _dataBlocks, cost.DataBlocks ?? 0);
         Interlocked.Add(ref _otherBlocks, cost.OtherBlocks ?? 0);
         Interlocked.Add(ref _blockBytes, cost.Bytes ?? 0);
     }
 
-    internal void Wrote(long bytes) => Interlocked.Add(ref _bytesWritten, bytes);
+    internal void Wrote(long bytes)
+    {
+        _emulated?.Wrote(bytes);
+        Interlocked.Add(ref _bytesWritten, bytes);
+    }
 
     internal void Acknowledged(long writes) => Interlocked.Add(ref _writes, writes);
 }

@@ -53,7 +53,7 @@ public static class StorageProvider
         var opened = new Stack<IDisposable>([folder]);
         try
         {
-            var counters = new StorageCounters();
+            var counters = new StorageCounters(settings.Disk?.Emulated);
             List<RecoveryNote> notes = [];
             bool isSynced = settings.Sync == SyncMode.Batch;
             var segments = new SegmentLogSettings { SegmentBytes = settings.SegmentSize.Bytes, IsSynced = isSynced, Disk = settings.Disk };

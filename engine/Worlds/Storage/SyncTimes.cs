@@ -1,3 +1,4 @@
+using Aurigraph.Storage.Faults;
 using Aurigraph.Storage.Machines;
 
 namespace Aurigraph.Storage;
@@ -9,6 +10,9 @@ internal sealed class SyncTimes
     private readonly Lock _gate = new();
     private int _running;
     private long _countedUntil;
+
+    /// <summary>Makes each sync last as long as on the scenario's disk; null for none.</summary>
+    public IEmulatedDisk? Emulated { get; init; }
 
     /// <summary>The number of syncs that have ended.</summary>
     public long Count { get; private set; }
@@ -59,6 +63,10 @@ internal sealed class SyncTimes
     internal readonly struct Running(SyncTimes? times, IStoreMachine machine, long began) : IDisposable
     {
         /// <inheritdoc/>
-        public void Dispose() => times?.End(began, machine.Nanoseconds);
+        public void Dispose()
+        {
+            times?.Emulated?.Synced(machine.Nanoseconds - began);
+            times?.End(began, machine.Nanoseconds);
+        }
     }
 }

@@ -69,6 +69,12 @@ internal sealed class RunArguments
         Description = "With --live: gives the connections the latency, bandwidth and loss of the scenario's network.",
     };
 
+    private readonly Option<bool> _emulateHardware = new("--emulate-hardware")
+    {
+        Description = "With --live: gives the nodes the cores, memory, disks and network of the scenario. With --slowdown, all of " +
+            "them are slowed, so that a large design reaches its limit on a small machine.",
+    };
+
     private readonly SlowdownOption _slowdown = new(takesAuto: true);
     private HostOptions? _hosts;
     private AgainstOptions? _against;
@@ -78,7 +84,7 @@ internal sealed class RunArguments
     {
         command.Add(_file);
         foreach (Option option in (Option[])[_output, _seed, _rate.Option, _set, _details, _json, _stream, _junit, _force, _live,
-            _inProcess, _keep, _compare, _costs, _noPilot, _emulateNetwork])
+            _inProcess, _keep, _compare, _costs, _noPilot, _emulateNetwork, _emulateHardware])
             command.Add(option);
         _slowdown.AddTo(command);
         _against = new AgainstOptions(command);
@@ -90,7 +96,8 @@ internal sealed class RunArguments
     public RunRequest Read(ParseResult parsed)
     {
         string? compared = parsed.GetValue(_compare) ? parsed.GetValue(_costs) ?? "" : null;
-        string[] emulated = parsed.GetValue(_emulateNetwork) ? ["live.emulateNetwork=true"] : [];
+        string[] emulated = parsed.GetValue(_emulateHardware) ? ["live.emulateHardware=true"]
+            : parsed.GetValue(_emulateNetwork) ? ["live.emulateNetwork=true"] : [];
         string[] set = [.. parsed.GetValue(_set) ?? [], .. _rate.Overrides(parsed), .. emulated, .. _slowdown.Overrides(parsed)];
         return new RunRequest(parsed.GetValue(_file)!, parsed.GetValue(_output)!, CommonArguments.Overrides(set, parsed.GetValue(_seed)))
         {
@@ -114,6 +121,8 @@ internal sealed class RunArguments
             parsed.AddError("--in-process, --keep and --compare need --live; add it or remove them.");
         if (!parsed.GetValue(_live) && parsed.GetValue(_emulateNetwork))
             parsed.AddError("--emulate-network needs --live, because a simulation always applies the network; add --live or remove it.");
+        if (!parsed.GetValue(_live) && parsed.GetValue(_emulateHardware))
+            parsed.AddError("--emulate-hardware needs --live, because a simulation always applies the hardware; add --live or remove it.");
         if (!parsed.GetValue(_live) && _slowdown.IsAuto(parsed))
             parsed.AddError("--slowdown auto needs --live, because a simulation does not depend on this machine; " +
                 "add --live, or name a factor such as --slowdown 10.");

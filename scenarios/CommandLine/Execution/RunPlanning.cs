@@ -38,10 +38,11 @@ internal static class RunPlanning
     }
 
     /// <summary>Prints the warning of an overload now, and adds it to those of the result. Two builds may well be compared under
-    /// overload.</summary>
+    /// overload, and emulated hardware keeps the nodes from taking the whole load.</summary>
     private static LoadedScenario WithOverload(LoadedScenario scenario, RunRequest request)
     {
-        if (request.Against is not null || MachineFit.Check(scenario.Experiment, request.Output) is not Warning overload)
+        if (request.Against is not null || scenario.Experiment.Live.EmulateHardware
+            || MachineFit.Check(scenario.Experiment, request.Output) is not Warning overload)
             return scenario;
         Terminal.Warn($"warning: {overload.Code}: {overload.Text}");
         ScenarioWarning[] warnings = [new(overload.Code, overload.Text), .. scenario.Reading.Warnings];

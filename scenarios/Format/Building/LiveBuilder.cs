@@ -19,7 +19,8 @@ internal static class LiveBuilder
             Listen = live.Get(LiveKeys.Listen),
             BasePort = live.Get(LiveKeys.BasePort),
             CoreShare = live.Get(LiveKeys.CoreShare),
-            EmulateNetwork = live.GetOr(LiveKeys.EmulateNetwork, false),
+            EmulateNetwork = live.GetOr(LiveKeys.EmulateNetwork, false) || live.GetOr(LiveKeys.EmulateHardware, false),
+            EmulateHardware = live.GetOr(LiveKeys.EmulateHardware, false),
             Addresses = live.Get(LiveKeys.Addresses).Where(a => NodeId.TryParse(a.Value.Get(LiveKeys.Node), out _))
                 .ToDictionary(a => NodeId.TryParse(a.Value.Get(LiveKeys.Node), out NodeId id) ? id : NodeId.None,
                     a => Endpoint(a.Value.Get(LiveKeys.At))),

@@ -50,9 +50,12 @@ internal static class LiveKeys
         "A node ends each call of `SubmitBatches` between half this age and this age, so that a gateway can spread the streams evenly. " +
         "It needs ordered nonces, and clients that open a new stream.") { DefaultNote = "none: a healthy stream never ends" };
 
-    // These two have no fixed default, so that a resolved scenario holds them only if they are set.
+    // These three have no fixed default, so that a resolved scenario holds them only if they are set.
     public static readonly Key<bool> EmulateNetwork = new("emulateNetwork", new SwitchShape(),
         "Whether the connections of a live run get the latency, bandwidth and loss of `network`.") { DefaultNote = "`false`" };
+    public static readonly Key<bool> EmulateHardware = new("emulateHardware", new SwitchShape(),
+        "Whether a live run gets all budgets of the scenario: cores, memory, disks and network. `slowdown` then also slows cores and " +
+        "disks, so that a scale model saturates.") { DefaultNote = "`false`" };
     public static readonly Key<double> Slowdown = new("slowdown", Quantities.Number.Between(1, 1e6),
         "Runs a scale model, simulated or live: timers, durations and network latencies are multiplied by this factor, and load and " +
         "network bandwidth are divided by it. `costs` stay as they are.") { DefaultNote = "`1`" };
@@ -62,10 +65,10 @@ internal static class LiveKeys
 
     public static readonly GroupShape Group = new("the live group", Cluster, Listen, BasePort, CoreShare, EmulateNetwork, Slowdown,
         Addresses, Tls, Secret, Token, ProtocolVersion, ServiceKeys.Postgres, ServiceKeys.Redis, ServiceKeys.Jaeger, ServiceKeys.GrpcPort,
-        MaxStreamAge)
+        MaxStreamAge, EmulateHardware)
     {
         // Written defaults would fix the ports of a resolved scenario that leaves them open.
         Applies = (live, _) => !(live.Has(EmulateNetwork) || live.Has(Slowdown) || live.Has(ProtocolVersion) || live.Has(MaxStreamAge)
-            || ServiceKeys.All.Any(live.IsWritten)) || OfConnections.Any(live.IsWritten),
+            || live.Has(EmulateHardware) || ServiceKeys.All.Any(live.IsWritten)) || OfConnections.Any(live.IsWritten),
     };
 }

@@ -5,14 +5,8 @@ namespace Aurigraph.Capacity.Ceilings;
 /// <summary>Cores and memory that a host provides to its containers.</summary>
 internal static class HostCapacity
 {
-    /// <summary>Core seconds per second when all hardware threads are busy: unreserved threads times their yield beside a busy
-    /// sibling.</summary>
-    public static double Cores(Deployment deployment, int host)
-    {
-        Host of = deployment.Hosts[host];
-        double reserved = deployment.Infrastructure.Where(i => i.Host == of.Id).Sum(i => i.Cores);
-        return Math.Max(0, of.Cores - reserved) * of.SmtYield;
-    }
+    /// <inheritdoc cref="Deployment.UsableCores"/>
+    public static double Cores(Deployment deployment, int host) => deployment.UsableCores(deployment.Hosts[host]);
 
     /// <summary>Bytes missing when the host holds the fixed memory of its containers and the reservations of infrastructure; 0 when they
     /// fit.</summary>

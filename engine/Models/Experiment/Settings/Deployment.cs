@@ -43,6 +43,11 @@ public sealed record Deployment(string Name, IReadOnlyList<Container> Containers
     public IEnumerable<Container> SharingDiskWith(Container container) =>
         container is { Host: { } host, Volume: null } ? OnDiskOf(host) : [container];
 
+    /// <summary>Core seconds per second that a host has for its containers when all its hardware threads are busy: the unreserved threads
+    /// times their yield beside a busy sibling. Not negative.</summary>
+    public double UsableCores(Host host) =>
+        Math.Max(0, host.Cores - Infrastructure.Where(i => i.Host == host.Id).Sum(i => i.Cores)) * host.SmtYield;
+
     /// <summary>How many cores a container can use at the same moment: its own, but no more than its host has, or all cores of the host
     /// under a quota.</summary>
     public int CoresAtOnce(Container container) => HostOf(container) is not { } host ? container.WholeCores

@@ -28,14 +28,23 @@ public sealed record LiveSettings
     /// <summary>Whether real connections get the latency, bandwidth and loss of the scenario's network.</summary>
     public bool EmulateNetwork { get; init; }
 
+    /// <summary>Whether a live run also gets the disks and the shared cores of its scenario, and a slowdown divides all of its budgets. It
+    /// implies <see cref="EmulateNetwork"/>.</summary>
+    public bool EmulateHardware { get; init; }
+
+    /// <summary>The factor by which the cores and disks of a live run are slowed; at least 1.</summary>
+    public double HardwareSlowdown => EmulateHardware ? Slowdown : 1;
+
     /// <summary>The factor by which this run is a slowed scale model of its scenario; at least 1. The times and rates of the experiment
     /// already include it.</summary>
     public double Slowdown { get; init; } = 1;
 
-    /// <summary>Core seconds per second that a container gets on a machine: its part, but no more than the machine has.</summary>
+    /// <summary>Core seconds per second that a container gets on a machine: its part, but no more than the machine has. With emulated
+    /// hardware, it is always the container's budget, so that a full machine does not pass for a full container.</summary>
     /// <param name="container">A container of the scenario.</param>
     /// <param name="machineCores">Cores of the machine.</param>
-    public double CoresOf(Container container, int machineCores) => Math.Min(container.Cores * CoreShare, machineCores);
+    public double CoresOf(Container container, int machineCores) => EmulateHardware
+        ? container.Cores * CoreShare / Slowdown : Math.Min(container.Cores * CoreShare, machineCores);
 
     /// <summary>Nodes that listen elsewhere than <see cref="Listen"/> and <see cref="BasePort"/> say.</summary>
     public IReadOnlyDictionary<NodeId, NodeAddress> Addresses { get; init; } = new Dictionary<NodeId, NodeAddress>();

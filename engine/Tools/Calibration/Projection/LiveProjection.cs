@@ -42,10 +42,12 @@ public sealed class LiveProjection
         ExperimentDefinition experiment = reading.Experiment!;
         (_speedOfCosts, _cancellation) = (pilot is null ? experiment.Costs.MachineSpeed : pilot.MachineSpeed, cancellation);
         ExperimentDefinition[] variants = [experiment, Scaled(experiment, -1), Scaled(experiment, 1)];
-        _simulated = [.. variants.AsParallel().AsOrdered().Select(e => Simulate(e, cancellation))];
+        _simulated = [.. variants.AsParallel().AsOrdered().Select(e =>
+            Simulate(e, cancellation) with { ConvertedTo = scenario.EmulatedSlowdown })];
         cancellation.ThrowIfCancellationRequested();
         Leader = scenario.HasDistances ? FirstLeader.Of(experiment, cancellation) : NodeId.None;
-        _latencyMs = scenario.HasDistances ? LatencyMs(scenario.ReadWithoutCosts().Experiment!, cancellation) : 0;
+        _latencyMs = scenario.HasDistances
+            ? LatencyMs(scenario.ReadWithoutCosts().Experiment!, cancellation) * (scenario.EmulatedSlowdown ?? 1) : 0;
         _basis = new ProjectionBasis(pilot is not null, factor, _simulated[0].Result.TraceHash, reading.ResolvedYaml);
         _guesses = ProjectionGuesses.Of(experiment, scenario, pilot, inProcess);
         _warnings = [.. reading.Warnings.Where(w => w.Code.StartsWith("costs.", StringComparison.Ordinal))
@@ -73,7 +75,8 @@ public sealed class LiveProjection
         {
             Cluster = cluster,
         };
-        PilotFit? pilot = live.Pilot ? PilotRun.Fit(scenario, projected, output, live, display, cancellation) : null;
+        PilotFit? pilot = live.Pilot && projected.EmulatedSlowdown is null
+            ? PilotRun.Fit(scenario, projected, output, live, display, cancellation) : null;
         display.Say($"Simulating the run on a model of {(cluster is null ? "this machine" : "the cluster")}.");
         var projection = new LiveProjection(projected, pilot, live.InProcess, cancellation);
         // This process drives the load next, and may hold nodes. The garbage of the simulations must not be measured with them.
@@ -138,7 +141,8 @@ public sealed class LiveProjection
     /// <summary>Null if a speed is not known, or if the user does not wait for the simulation.</summary>
     private RunFigures? AtSpeedOf(RunResult measured) =>
         SpeedChange.Between(_speedOfCosts, measured.MachineSpeed?.Relative) is { } change
-        && Simulate(change.On(_simulated[0].Experiment), _cancellation) is { Result.Partial: false } whole ? whole : null;
+        && Simulate(change.On(_simulated[0].Experiment), _cancellation) is { Result.Partial: false } whole
+            ? whole with { ConvertedTo = _simulated[0].ConvertedTo } : null;
 
     private ProjectedFigure[] Beside(
         RunFigures live, RunFigures? atSpeed, Func<RunFigures, IReadOnlyList<(string Name, double? Value)>> figures)

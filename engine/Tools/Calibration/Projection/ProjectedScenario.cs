@@ -34,6 +34,9 @@ public sealed class ProjectedScenario(LoadedScenario scenario, string costs, int
     /// <summary>Whether nodes are apart on a network, real or emulated, so that finality depends on where the leader is.</summary>
     internal bool HasDistances => Experiment.Live.EmulateNetwork || Hosts is not null;
 
+    /// <summary>The slowdown of a run on emulated hardware, which is projected at full size; null for other runs.</summary>
+    internal double? EmulatedSlowdown => Experiment.Live.EmulateHardware ? Experiment.Live.Slowdown : null;
+
     /// <summary>The host whose cores the load drivers use; null if they are on several machines.</summary>
     internal string? DriverHost => Hosts is { } hosts ? hosts.DriverHost : HostId;
 
@@ -59,10 +62,7 @@ public sealed class ProjectedScenario(LoadedScenario scenario, string costs, int
         [
             $"name={Name}", $"costs='{table.Replace("'", "''", StringComparison.Ordinal)}'",
             Invariant($"machine.coreSpeed={1 / cpuFactor:0.####}"), Invariant($"machine.cryptoSpeed={1 / cpuFactor:0.####}"),
-            "runtime.start=cold", "runtime.pauses=none",
-            .. DriverHost is null ? (string[])[] : [$"workload.client.host={DriverHost}"],
-            Invariant($"live={{slowdown: {Experiment.Live.Slowdown}}}"),
-            .. Experiment.Live.EmulateNetwork ? ["live.emulateNetwork=true"] : Loopback(), .. Hosts?.Changes() ?? OneHost(), .. Placement(),
+            "runtime.pauses=none", .. Experiment.Live.EmulateHardware ? AtFullSize() : AsItRuns(),
         ];
         // The resolved text has the faults that `chaos` drew. Drawn for the changed deployment, they could be others.
         ScenarioReading reading = ScenarioReader.ReadText(scenario.Reading.ResolvedYaml, FileName, changes);
@@ -72,6 +72,29 @@ public sealed class ProjectedScenario(LoadedScenario scenario, string costs, int
         ScenarioError error = reading.Errors[0];
         string cause = error.File.StartsWith("--set", StringComparison.Ordinal) ? error.Message : $"{error}";
         throw new LiveRunException($"--compare: the scenario cannot be projected with this cost table: {cause}") { IsRefusal = true };
+    }
+
+    private string[] AsItRuns() =>
+    [
+        "runtime.start=cold", .. DriverHost is null ? (string[])[] : [$"workload.client.host={DriverHost}"],
+        Invariant($"live={{slowdown: {Experiment.Live.Slowdown}}}"),
+        .. Experiment.Live.EmulateNetwork ? ["live.emulateNetwork=true"] : Loopback(), .. Hosts?.Changes() ?? OneHost(), .. Placement(),
+    ];
+
+    /// <summary>Emulated hardware stands for the design itself, so only its cores are those of this machine. The disks stay those of the
+    /// scenario's own cost table, and what the kernel does for them counts against no budget.</summary>
+    private string[] AtFullSize()
+    {
+        var disk = DiskModel.Of(Experiment.Costs);
+        static string Limit(double value, string unit) => double.IsFinite(value) ? Invariant($"{value:0.###}{unit}") : "unlimited";
+        return
+        [
+            "live={slowdown: 1}", "costs.hostPerRead=0ns", "costs.hostPerWrittenByte=0ns",
+            $"costs.diskBandwidth={Limit(disk.Writes.BytesPerSecond, "B/s")}",
+            $"costs.diskReadBandwidth={Limit(disk.Reads.BytesPerSecond, "B/s")}",
+            $"costs.diskReadIops={Limit(disk.ReadIops, "/s")}", $"costs.diskQueueDepth={Limit(disk.QueueDepth, "")}",
+            $"costs.diskReadLatency={disk.ReadLatency}", $"costs.diskSyncLatency={disk.SyncLatency}",
+        ];
     }
 
     /// <summary>An emulated network and faults refer to the hosts of the scenario.</summary>

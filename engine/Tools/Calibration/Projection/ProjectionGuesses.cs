@@ -21,7 +21,8 @@ internal static class ProjectionGuesses
         [
             pilot?.ToString() ?? $"The costs are those of the table `{costs.Name}`; no pilot ran.",
             .. Caveats.Of(projected).Sentences,
-            projected.Live.EmulateNetwork ? "Loopback adds nothing to the emulated network."
+            scenario.EmulatedSlowdown is not null ? "The design is simulated at full size. Its rates and times are converted to this run."
+                : projected.Live.EmulateNetwork ? "Loopback adds nothing to the emulated network."
                 : Invariant($"Loopback takes {ProjectedScenario.LoopbackMicroseconds} us one way, ")
                     + Invariant($"at {ProjectedScenario.LoopbackGbps} Gb/s."),
             .. OfHosts(projected, scenario),

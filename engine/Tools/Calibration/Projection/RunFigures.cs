@@ -12,29 +12,35 @@ internal sealed record RunFigures(RunResult Result, ExperimentDefinition Experim
     private static readonly (NodeRole Role, string Name)[] Roles =
         [(NodeRole.Validator, "validator"), (NodeRole.Business, "business"), (NodeRole.Slim, "slim")];
 
+    /// <summary>For a simulation at full size: the slowdown of the live run to which its rates and times are converted.</summary>
+    public double? ConvertedTo { get; init; }
+
     /// <summary>CPU time of all containers in the window, in cores.</summary>
     public double Cores => Containers.Sum(c => c.Cores);
 
     private IEnumerable<(NodeRole Role, double Cores, long MemoryPeak)> Containers => Experiment.Deployment.Containers.Zip(
         Result.Containers,
-        (stated, used) => (stated.Role, used.CpuUtilisation * Experiment.Live.CoresOf(stated, Result.Environment.Cores), used.MemoryPeak));
+        (stated, used) => (stated.Role, used.CpuUtilisation * CoresOf(stated), used.MemoryPeak));
+
+    private double Slowdown => ConvertedTo ?? 1;
 
     /// <summary>The figures of the whole run. Runs of one deployment have the same names in the same order.</summary>
     /// <param name="latencyMs">The part of finality that an emulated network accounts for; null if unknown.</param>
     public IReadOnlyList<(string Name, double? Value)> Totals(double? latencyMs)
     {
+        double tps = Result.Throughput.CommittedTps / Slowdown;
         List<(string Name, double? Value)> figures =
         [
-            ("throughput.committedTps", Result.Throughput.CommittedTps),
-            ("finality.p50", Result.Finality.P50),
-            ("finality.p95", Result.Finality.P95),
-            ("finality.p99", Result.Finality.P99),
+            ("throughput.committedTps", tps),
+            ("finality.p50", Result.Finality.P50 * Slowdown),
+            ("finality.p95", Result.Finality.P95 * Slowdown),
+            ("finality.p99", Result.Finality.P99 * Slowdown),
             ("node.cpuUtilisation.mean", Result.Nodes.Average(n => n.CpuUtilisation)),
             ("node.memoryPeak.mean", Result.Nodes.Average(n => n.MemoryPeak)),
             ("storage.cacheHitRatio", Result.Storage.CacheHitRatio),
             ("storage.readsPerTransaction", Result.Storage.ReadsPerTransaction),
-            (ProjectedFigure.P50WithoutWaits, Result.Delays?.WithoutTimersP50 - latencyMs),
-            (ProjectedFigure.CpuPerTransaction, CpuFigures.Of(Cores, Result.Throughput.CommittedTps).PerTransactionMs),
+            (ProjectedFigure.P50WithoutWaits, (Result.Delays?.WithoutTimersP50 * Slowdown) - latencyMs),
+            (ProjectedFigure.CpuPerTransaction, CpuFigures.Of(Cores, tps).PerTransactionMs),
             ("cpu.cores", Cores),
         ];
         foreach ((NodeRole role, string name) in Roles.Where(r => Experiment.Deployment.Nodes(r.Role).Any()))
@@ -48,11 +54,14 @@ internal sealed record RunFigures(RunResult Result, ExperimentDefinition Experim
     /// <summary>The mean time of each stage, in milliseconds.</summary>
     public IReadOnlyList<(string Name, double? Value)> Stages() =>
     [
-        ("admission", Result.Phases.Admission.Mean),
-        ("batching", Result.Phases.Batching.Mean),
-        ("dissemination", Result.Phases.Dissemination.Mean),
-        ("ordering", Result.Phases.Ordering.Mean),
-        ("disk", Result.Delays?.LogWriteMs),
-        ("apply", Result.Phases.Apply.Mean),
+        ("admission", Result.Phases.Admission.Mean * Slowdown),
+        ("batching", Result.Phases.Batching.Mean * Slowdown),
+        ("dissemination", Result.Phases.Dissemination.Mean * Slowdown),
+        ("ordering", Result.Phases.Ordering.Mean * Slowdown),
+        ("disk", Result.Delays?.LogWriteMs * Slowdown),
+        ("apply", Result.Phases.Apply.Mean * Slowdown),
     ];
+
+    private double CoresOf(Container container) =>
+        (container.Cores / ConvertedTo) ?? Experiment.Live.CoresOf(container, Result.Environment.Cores);
 }

@@ -29,6 +29,7 @@ public sealed class AutoSlowdown
     private readonly LoadedScenario _fullSpeed;
     private readonly string _output;
     private readonly MachineFit _fit;
+    private readonly double? _forHardware;
 
     /// <summary>Samples this machine for about half a second.</summary>
     /// <param name="scenario">The scenario. A slowdown that it has is ignored.</param>
@@ -41,11 +42,13 @@ public sealed class AutoSlowdown
         _fullSpeed = scenario.Experiment.Live.Slowdown == 1 ? scenario : Slowed(scenario, 1);
         _output = output;
         _fit = MachineFit.Of(_fullSpeed.Experiment, output);
+        _forHardware = scenario.Experiment.Live.EmulateHardware
+            ? SlowMotion.Factor(SlowMotion.AtSpeed(_fullSpeed.Experiment, SlowMotion.SpeedNow()), _fit.MachineCores) : null;
     }
 
     /// <summary>The scenario at the estimated factor.</summary>
     /// <exception cref="LiveRunException">The run would take more than a day.</exception>
-    public LoadedScenario Estimated => At(_fit.Factor);
+    public LoadedScenario Estimated => At(_forHardware ?? _fit.Factor);
 
     /// <summary>Returns the scenario with the factor among its overrides.</summary>
     /// <param name="live">Options of the live run.</param>
@@ -58,7 +61,8 @@ public sealed class AutoSlowdown
         ArgumentNullException.ThrowIfNull(display);
         // A window shorter than a heartbeat would not see the work of the nodes.
         bool needsPilot = _fit.Cores / _fit.MachineCores > SmallShare && Estimated.Experiment.Consensus.Heartbeat < Window;
-        (double forCores, string basis) = needsPilot ? Measure(live, display, cancellation)
+        (double forCores, string basis) = _forHardware is { } emulated ? (emulated, "this machine has room for what the design commits")
+            : needsPilot ? Measure(live, display, cancellation)
             : (_fit.Factor, $"the run needs an estimated {NumberFormat.Short(_fit.Cores)} of {_fit.MachineCores} cores at full speed");
         (double Factor, string Reason)[] needs =
         [

@@ -1,3 +1,5 @@
+using System.Collections.Concurrent;
+using System.Diagnostics;
 using Aurigraph.Experiment;
 using Aurigraph.Measurement;
 using Aurigraph.Testbed.Systems;
@@ -7,7 +9,12 @@ namespace Aurigraph.Testbed.Budgets;
 /// <summary>Limits the CPU and memory of each container with a control group. Where that is not possible, it adds a warning.</summary>
 internal sealed class ContainerBudgets : IDisposable
 {
+    /// <summary>A quota that no container reaches.</summary>
+    public const double UnlimitedCores = 1e6;
+
     private readonly SortedDictionary<string, IControlGroup> _groups = new(StringComparer.Ordinal);
+    private readonly SortedDictionary<string, IControlGroup> _hosts = new(StringComparer.Ordinal);
+    private readonly ConcurrentDictionary<int, string> _processes = new();
     private readonly List<Warning> _warnings = [];
 
     /// <summary>Creates the control groups.</summary>
@@ -16,7 +23,9 @@ internal sealed class ContainerBudgets : IDisposable
     /// <param name="isolated">Whether containers have their own processes. Otherwise nothing can be limited.</param>
     /// <param name="machineCores">Number of cores of this machine.</param>
     /// <param name="system">The operating system.</param>
-    public ContainerBudgets(Deployment deployment, double coreShare, bool isolated, int machineCores, SystemCalls system)
+    /// <param name="emulates">Whether the containers of a host also share a group, whose quota the emulation sets later.</param>
+    public ContainerBudgets(
+        Deployment deployment, double coreShare, bool isolated, int machineCores, SystemCalls system, bool emulates = false)
     {
         if (!isolated)
         {
@@ -30,7 +39,15 @@ internal sealed class ContainerBudgets : IDisposable
             IControlGroups groups = system.FindControlGroups();
             foreach (Container container in deployment.Containers)
             {
-                _groups[container.Id] = groups.Make($"aurigraph-{Environment.ProcessId}-{container.Id}", container.Cores * coreShare,
+                string outer = "";
+                if (emulates && container.Host is { } host)
+                {
+                    outer = $"aurigraph-{Environment.ProcessId}-host-{host}";
+                    if (!_hosts.ContainsKey(host))
+                        _hosts[host] = groups.Make(outer, UnlimitedCores, memory: null);
+                }
+                _groups[container.Id] = groups.Make(
+                    Path.Join(outer, $"aurigraph-{Environment.ProcessId}-{container.Id}"), container.Cores * coreShare,
                     deployment.OnMemoryLimit == MemoryLimitAction.Kill ? container.Memory : null);
             }
         }
@@ -38,12 +55,13 @@ internal sealed class ContainerBudgets : IDisposable
         {
             Dispose();
             _groups.Clear();
+            _hosts.Clear();
             Failure = new Warning("live.budgets-not-enforced",
                 $"The core and memory limits of containers are not enforced: {problem.Message.TrimEnd('.')}. {system.LimitsAdvice}");
             _warnings.Add(Failure);
         }
         double asked = deployment.Containers.Sum(c => c.Cores) * coreShare;
-        if (asked > machineCores)
+        if (asked > machineCores && !emulates)
             _warnings.Add(new Warning("live.machine-shared", FormattableString.Invariant(
                 $"The containers have {asked:0.#} cores, this machine has {machineCores}. The load driver uses them too: nodes compete.")));
     }
@@ -55,10 +73,26 @@ internal sealed class ContainerBudgets : IDisposable
     public Warning? Failure { get; }
 
     /// <summary>The folders of the control groups.</summary>
-    public IEnumerable<string> Folders => _groups.Values.SelectMany(g => g.Folders);
+    public IEnumerable<string> Folders => _groups.Values.Concat(_hosts.Values).SelectMany(g => g.Folders);
+
+    /// <summary>The group of each container; empty if none could be created.</summary>
+    public IReadOnlyDictionary<string, IControlGroup> Containers => _groups;
+
+    /// <summary>The group around the containers of each emulated host.</summary>
+    public IReadOnlyDictionary<string, IControlGroup> Hosts => _hosts;
+
+    /// <summary>The container of each running process, by its ID. Any thread may read it.</summary>
+    public IReadOnlyDictionary<int, string> Processes => _processes;
 
     /// <summary>Puts a process into the group of a container.</summary>
-    public void Enter(string container, int process) => _groups.GetValueOrDefault(container)?.Enter(process);
+    public void Enter(string container, Process process)
+    {
+        int id = process.Id;
+        _groups.GetValueOrDefault(container)?.Enter(id);
+        _processes[id] = container;
+        // The system gives the ID to another process later, whose threads must not be limited.
+        _ = process.WaitForExitAsync().ContinueWith(_ => _processes.TryRemove(id, out string? _), TaskScheduler.Default);
+    }
 
     /// <summary>Time for which each container was throttled because it had used up its CPU limit, in milliseconds.</summary>
     public IReadOnlyDictionary<string, double> ThrottledMs() =>
@@ -73,7 +107,7 @@ internal sealed class ContainerBudgets : IDisposable
     /// <inheritdoc/>
     public void Dispose()
     {
-        foreach (IControlGroup group in _groups.Values)
+        foreach (IControlGroup group in _groups.Values.Concat(_hosts.Values))
             group.Remove();
     }
 }

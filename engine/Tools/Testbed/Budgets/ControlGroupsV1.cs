@@ -11,7 +11,7 @@ internal sealed class ControlGroupsV1(string root) : IControlGroups
     public IControlGroup Make(string name, double cores, ByteCount? memory)
     {
         string cpu = Path.Combine(Hierarchy("cpu"), name);
-        string? held = memory is null ? null : Path.Combine(Hierarchy("memory"), name);
+        string? held = memory is null ? null : Path.Combine(Hierarchy("memory"), Path.GetFileName(name));
         Directory.CreateDirectory(cpu);
         GroupFile.Write(cpu, "cpu.cfs_period_us", GroupFile.PeriodMicroseconds);
         GroupFile.Write(cpu, "cpu.cfs_quota_us", GroupFile.Quota(cores));
@@ -44,6 +44,10 @@ internal sealed class ControlGroupsV1(string root) : IControlGroups
 
         public long? MemoryKills => memory is null ? null : GroupFile.Counted(memory, "memory.oom_control", "oom_kill");
 
+        public ThreadGroups Threads { get; } = new(cpu);
+
+        public void SetCores(double cores) => GroupFile.Write(cpu, "cpu.cfs_quota_us", GroupFile.Quota(cores));
+
         public void Enter(int process)
         {
             GroupFile.Write(cpu, GroupFile.Processes, process);
@@ -53,6 +57,7 @@ internal sealed class ControlGroupsV1(string root) : IControlGroups
 
         public void Remove()
         {
+            Threads.RemoveAll();
             foreach (string folder in Folders.Where(Directory.Exists))
                 Directory.Delete(folder);
         }

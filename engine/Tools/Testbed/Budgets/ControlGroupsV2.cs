@@ -39,6 +39,8 @@ internal sealed class ControlGroupsV2(string home, IGroupTree tree) : IControlGr
                 // It comes first, so that a run in another process that ends now sees that the controllers are still needed.
                 tree.Create(folder);
                 Enable(controllers);
+                if (Path.GetDirectoryName(name) is [_, ..] outer)
+                    EnableIn(Path.Combine(home, outer), controllers);
                 Limit(folder, cores, memory);
             }
             catch (Exception problem) when (problem is IOException or UnauthorizedAccessException && Directory.Exists(folder))
@@ -61,8 +63,11 @@ internal sealed class ControlGroupsV2(string home, IGroupTree tree) : IControlGr
             tree.Create(LeafFolder);
             MoveAll(home, LeafFolder);
         }
-        tree.Write(home, Enabled, string.Join(' ', controllers.Select(controller => $"+{controller}")));
+        EnableIn(home, controllers);
     }
+
+    private void EnableIn(string folder, string[] controllers) =>
+        tree.Write(folder, Enabled, string.Join(' ', controllers.Select(controller => $"+{controller}")));
 
     private void Limit(string folder, double cores, ByteCount? memory)
     {
@@ -129,6 +134,10 @@ internal sealed class ControlGroupsV2(string home, IGroupTree tree) : IControlGr
         public double ThrottledMs => (GroupFile.Counted(folder, "cpu.stat", "throttled_usec") ?? 0) / 1e3;
 
         public long? MemoryKills => holdsMemory ? GroupFile.Counted(folder, "memory.events", "oom_kill") : null;
+
+        public ThreadGroups? Threads => null;
+
+        public void SetCores(double cores) => groups.Limit(folder, cores, memory: null);
 
         public void Enter(int process) => tree.Write(folder, GroupFile.Processes, process.ToString(CultureInfo.InvariantCulture));
 

@@ -16,6 +16,12 @@ internal interface IControlGroup
     /// <summary>Number of processes killed because the group ran out of memory; null if the kernel does not count them.</summary>
     long? MemoryKills { get; }
 
+    /// <summary>Limits its single threads; null if this version of control groups does not.</summary>
+    ThreadGroups? Threads { get; }
+
+    /// <summary>Changes its CPU quota, in cores. The quota of a group must never exceed that of the group around it.</summary>
+    void SetCores(double cores);
+
     /// <summary>Removes the group. All its processes must have ended.</summary>
     void Remove();
 }

@@ -6,7 +6,7 @@ namespace Aurigraph.Testbed.Budgets;
 internal interface IControlGroups
 {
     /// <summary>Creates a group.</summary>
-    /// <param name="name">Name of the group. It must be unique.</param>
+    /// <param name="name">Name of the group. It must be unique. <c>OUTER/NAME</c> shares the CPU quota of an existing group.</param>
     /// <param name="cores">Maximum CPU time, in cores.</param>
     /// <param name="memory">Maximum memory, including swap. The kernel kills processes that exceed it. Null for no limit.</param>
     /// <exception cref="IOException">The machine does not support the group.</exception>

@@ -40,7 +40,8 @@ public static class DriveSession
             {
                 await driver.ConnectAsync(cancellation);
                 await driver.WarmUpAsync(display.Alert, cancellation);
-                driver.Prepare(Prepared(experiment), PreparingMax);
+                if (driver.Prepare(Prepared(experiment), PreparingMax) is { } shortage)
+                    display.Alert(shortage);
                 VirtualTime start = MonotonicClock.Instance.Now + Lead;
                 driver.Start(start);
                 await LoadAsync(experiment, start, display, cancellation);

@@ -1,4 +1,5 @@
 using Aurigraph.Measurement;
+using Aurigraph.Testbed.Emulation;
 
 namespace Aurigraph.Testbed.Hosts;
 
@@ -12,4 +13,7 @@ public sealed record HostLimits(
 {
     /// <summary>The speed of the host's cores during the load.</summary>
     public IReadOnlyList<SpeedRow> Speed { get; init; } = [];
+
+    /// <summary>What the emulation of hardware did; null without one.</summary>
+    public EmulationFacts? Emulation { get; init; }
 }

@@ -11,6 +11,7 @@ using Aurigraph.Storage.Faults;
 using Aurigraph.Storage.Machines;
 using Aurigraph.Testbed.Audits;
 using Aurigraph.Testbed.Budgets;
+using Aurigraph.Testbed.Emulation;
 using Aurigraph.Testbed.Processes;
 using Aurigraph.Testbed.Speed;
 using Aurigraph.Testbed.Systems;
@@ -31,6 +32,7 @@ public sealed class LocalHost : IRunHost
     private readonly RunFolder _folder;
     private readonly DataDisk _disk;
     private readonly ContainerBudgets _budgets;
+    private readonly HardwareEmulation? _hardware;
     private readonly Janitor _janitor;
     private readonly RunProcesses _launches;
     private readonly ProcessGroup<INodeProcess> _processes;
@@ -48,8 +50,9 @@ public sealed class LocalHost : IRunHost
         _disk = DataDisk.Of(Directory.CreateDirectory(options.WorkFolder).FullName);
         options.Log(_disk.Warning is { } hidden ? $"warning: {hidden.Text}" : $"The files of nodes are on {_disk.Description}.");
         _budgets = new ContainerBudgets(_experiment.Deployment with { Containers = containers }, _experiment.Live.CoreShare,
-            isolated: options.Command is not null, Environment.ProcessorCount, SystemCalls.Current);
-        if (_budgets.Failure is { } unlimited)
+            isolated: options.Command is not null, Environment.ProcessorCount, SystemCalls.Current, _experiment.Live.EmulateHardware);
+        _hardware = _experiment.Live.EmulateHardware ? new HardwareEmulation(options, _budgets) : null;
+        foreach (Warning unlimited in (_hardware?.Gaps ?? []).Prepend(_budgets.Failure).OfType<Warning>())
             options.Log($"warning: {unlimited.Text}");
         _janitor = new Janitor(options.KeepsFolder ? null : options.WorkFolder, _budgets.Folders);
         _launches = new RunProcesses(options, containers, _budgets);
@@ -107,6 +110,7 @@ public sealed class LocalHost : IRunHost
     /// <inheritdoc/>
     public async Task StopAsync()
     {
+        await LiftBudgetsAsync().ConfigureAwait(false);
         _exportWarning = await ExportEnd.AwaitAsync(_experiment, this).ConfigureAwait(false);
         await _processes.StopAsync().ConfigureAwait(false);
     }
@@ -157,7 +161,10 @@ public sealed class LocalHost : IRunHost
 
         // Signing is cheaper than checking. So this is time enough for a load that nodes carry on cores which they share with the driver.
         var patience = Duration.Max(Duration.FromSeconds(5), _experiment.LoadTime / 2);
-        _driver.Prepare(PreparedTransactions((double)own.Length / admitting.Length), patience);
+        if (_driver.Prepare(PreparedTransactions((double)own.Length / admitting.Length), patience) is { } shortage)
+            _options.Log($"warning: {shortage}");
+        if (_hardware is not null)
+            await _hardware.ImposeAsync(cancellation).ConfigureAwait(false);
     }
 
     /// <inheritdoc/>
@@ -176,10 +183,11 @@ public sealed class LocalHost : IRunHost
 
     /// <inheritdoc/>
     public Task<HostLimits?> LimitsAsync() => Task.FromResult<HostLimits?>(new HostLimits(
-        [.. _budgets.Warnings.Prepend(_exportWarning).Append(_disk.Warning).OfType<Warning>()],
+        [.. _budgets.Warnings.Prepend(_exportWarning).Append(_disk.Warning).OfType<Warning>(), .. _hardware?.Gaps ?? []],
         _budgets.ThrottledMs(), _budgets.MemoryKills())
     {
         Speed = _speed?.Stop() ?? [],
+        Emulation = _hardware?.Facts,
     });
 
     /// <inheritdoc/>
@@ -197,10 +205,13 @@ public sealed class LocalHost : IRunHost
             await _driver.DisposeAsync().ConfigureAwait(false);
         _journal?.Dispose();
         _speed?.Dispose();
+        await LiftBudgetsAsync().ConfigureAwait(false);
         await _processes.DisposeAsync().ConfigureAwait(false);
         _budgets.Dispose();
         _janitor.Dispose();
     }
+
+    private ValueTask LiftBudgetsAsync() => _hardware?.DisposeAsync() ?? ValueTask.CompletedTask;
 
     /// <summary>Number of transactions to create and sign before the load starts: a share of the load, up to 500 MB.</summary>
     private long PreparedTransactions(double share)

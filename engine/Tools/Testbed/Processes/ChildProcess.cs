@@ -174,6 +174,8 @@ internal sealed class ChildProcess(ChildProcessOptions options) : INodeProcess
             UseShellExecute = false,
         };
         NodeEnvironment.AddTo(start.Environment, options.Container);
+        if (options.Processors is { } processors)
+            start.Environment["DOTNET_PROCESSOR_COUNT"] = FormattableString.Invariant($"{processors}");
         _log.Begin();
         Process process = Process.Start(start)
             ?? throw new LiveRunException($"{options.Command.Executable} could not be started for {options.Name}.");

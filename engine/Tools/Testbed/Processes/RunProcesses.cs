@@ -67,6 +67,7 @@ internal sealed class RunProcesses
             },
             LogFile = Folder.LogOf(name),
             StartTimeout = StartTime * Math.Max(1, options.Experiment.Deployment.AllNodes.Count() / (8.0 * Environment.ProcessorCount)),
+            Processors = options.Experiment.Live.EmulateHardware ? container.WholeCores : null,
             MemoryLimit = container.Memory,
             Launched = process => Enter(budgets, container, process),
             WasKilledForMemory = () => budgets.MemoryKills().GetValueOrDefault(container.Id) > 0,
@@ -77,7 +78,7 @@ internal sealed class RunProcesses
     {
         try
         {
-            budgets.Enter(container.Id, process.Id);
+            budgets.Enter(container.Id, process);
         }
         catch (IOException) when (process.HasExited)
         {

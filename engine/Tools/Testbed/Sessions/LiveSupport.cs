@@ -1,5 +1,6 @@
 using Aurigraph.Experiment;
 using Aurigraph.Node.Transactions;
+using Aurigraph.Testbed.Emulation;
 using Aurigraph.Testbed.Faults;
 
 namespace Aurigraph.Testbed.Sessions;
@@ -22,6 +23,10 @@ public static class LiveSupport
     {
         if (inProcess && experiment.Live.CoreShare < 1)
             yield return "live.coreShare: containers cannot be limited when all nodes run in one process; remove --in-process, or use 1";
+        if (inProcess && experiment.Live.EmulateHardware)
+            yield return "live.emulateHardware: containers cannot be limited when all nodes run in one process; remove --in-process";
+        if (experiment.Live.HardwareSlowdown > EmulatedCores.SlowdownMax)
+            yield return $"live.slowdown: the kernel cannot slow a core more than {EmulatedCores.SlowdownMax} times; use a smaller factor";
         foreach (string error in OfNodes(experiment).Concat(LiveFaultSupport.Unsupported(experiment, inProcess)))
             yield return error;
     }
@@ -46,6 +51,8 @@ public static class LiveSupport
     /// its own nodes.</summary>
     public static IEnumerable<string> OnCluster(ExperimentDefinition experiment)
     {
+        if (experiment.Live.EmulateHardware)
+            yield return "live.emulateHardware: the hosts of a cluster are the hardware; remove --emulate-hardware or --cluster";
         if (experiment.Workload.ToLeader)
             yield return "workload.submitTo: each host of a cluster loads its own nodes; use `validator`, or run without --cluster";
         if (experiment.Workload.Operations is not null)

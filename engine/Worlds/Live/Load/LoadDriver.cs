@@ -84,7 +84,10 @@ public sealed class LoadDriver : IAsyncDisposable
             Sources.Add(source);
             _drivers.Add(origins[i], new OriginDriver(
                 origins[i], ChannelTo(origins[i], targets[origins[i]], options), source, options.MaxFrame, journal,
-                Acknowledged, LatenessMax * experiment.Live.Slowdown, log));
+                Acknowledged, LatenessMax * experiment.Live.Slowdown, log)
+            {
+                Pause = Granularity.SubmissionPause * experiment.Live.HardwareSlowdown,
+            });
         }
         Workload workload = experiment.Workload;
         // Without a journal, the nodes belong to no run, and may fail although the scenario has no faults.
@@ -186,11 +189,17 @@ public sealed class LoadDriver : IAsyncDisposable
     /// nothing if transactions are not signed.</summary>
     /// <param name="transactions">Total number of transactions.</param>
     /// <param name="patience">The longest time to spend on it. The others are signed when they are due.</param>
-    public void Prepare(long transactions, Duration patience)
+    /// <returns>Sentences for the user if the driver cannot sign the rest of the load in time; otherwise null.</returns>
+    public string? Prepare(long transactions, Duration patience)
     {
+        if (Keys is null)
+            return null;
+        TimeSpan cpuBefore = Environment.CpuUsage.TotalTime;
         VirtualTime until = MonotonicClock.Instance.Now + patience;
-        if (Keys is not null)
-            Parallel.ForEach(_drivers.Values, o => o.Prepare((int)(transactions / _drivers.Count) + 1, until));
+        long prepared = 0;
+        Parallel.ForEach(_drivers.Values, o => Interlocked.Add(ref prepared, o.Prepare((int)(transactions / _drivers.Count) + 1, until)));
+        var pace = new SigningPace(prepared, (Environment.CpuUsage.TotalTime - cpuBefore).TotalSeconds, Environment.ProcessorCount);
+        return pace.Shortage(_experiment.Workload.Stages, (double)_drivers.Count / _admitting.Length);
     }
 
     /// <summary>Submits the load from an instant on, until it ends or <see cref="Stop"/> is called.</summary>

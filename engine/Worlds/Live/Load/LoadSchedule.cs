@@ -17,11 +17,14 @@ internal sealed class LoadSchedule(ArrivalClock clock, VirtualTime start, Virtua
     private VirtualTime _next = clock.Next();
     private VirtualTime _pauseEnds;
 
+    /// <summary>The least time between two groups, unless the first was full.</summary>
+    public Duration Pause { get; init; } = Granularity.SubmissionPause;
+
     /// <summary>The transactions that were left out so far.</summary>
     public long Unsent { get; private set; }
 
     /// <summary>When <see cref="Take"/> should be called next; never once the load has ended. After a group that was not full, that is
-    /// <see cref="Granularity.SubmissionPause"/> later, so that groups hold several transactions at high rates.</summary>
+    /// <see cref="Pause"/> later, so that groups hold several transactions at high rates.</summary>
     public VirtualTime NextAt => HasEnded ? VirtualTime.Never : VirtualTime.Max(new VirtualTime(NextDue), _pauseEnds);
 
     private long NextDue => start.Nanoseconds + _next.Nanoseconds;
@@ -38,7 +41,7 @@ internal sealed class LoadSchedule(ArrivalClock clock, VirtualTime start, Virtua
         _due.Clear();
         for (; !HasEnded && _due.Count < most && NextDue <= now.Nanoseconds; _next = clock.Next())
             _due.Add(NextDue);
-        _pauseEnds = _due.Count < most ? now + (Granularity.SubmissionPause * messages) : now;
+        _pauseEnds = _due.Count < most ? now + (Pause * messages) : now;
         return [.. _due];
     }
 

@@ -15,6 +15,9 @@ internal sealed partial class OriginDriver
     /// <summary>The longest sleep, after which the thread notices a stop.</summary>
     private static readonly Duration SleepMax = Duration.FromMilliseconds(50);
 
+    /// <summary>The least time between two submissions. Slowed hardware gets a longer one, so that groups keep their size.</summary>
+    public Duration Pause { get; init; } = Granularity.SubmissionPause;
+
     private void Run(LoadSchedule schedule, VirtualTime deadline)
     {
         while (!IsOver(deadline))
@@ -33,7 +36,7 @@ internal sealed partial class OriginDriver
             if (schedule.NextAt == VirtualTime.Never && !awaitsGrants)
                 break;
             if (schedule.NextAt > now)
-                PreciseSleep.Until(VirtualTime.Min(schedule.NextAt, now + (awaitsGrants ? Granularity.SubmissionPause : SleepMax)));
+                PreciseSleep.Until(VirtualTime.Min(schedule.NextAt, now + (awaitsGrants ? Pause : SleepMax)));
             else if (TakeDue(schedule, now, asksFirst) is { Length: > 0 } due)
                 Send(due, room, asksFirst);
             Interlocked.Exchange(ref _unsent, schedule.Unsent);
@@ -129,7 +132,7 @@ internal sealed partial class OriginDriver
                     return true;
                 }
             }
-            PreciseSleep.Until(MonotonicClock.Instance.Now + Granularity.SubmissionPause);
+            PreciseSleep.Until(MonotonicClock.Instance.Now + Pause);
         }
     }
 

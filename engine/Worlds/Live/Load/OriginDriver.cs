@@ -76,14 +76,16 @@ internal sealed partial class OriginDriver : IChannelEvents, IAsyncDisposable
     public Task ConnectAsync(CancellationToken cancellation) => _connect(this, cancellation);
 
     /// <summary>Creates transactions in advance: so many, or those that are ready at an instant.</summary>
-    public void Prepare(int count, VirtualTime until)
+    /// <returns>How many it has created.</returns>
+    public long Prepare(int count, VirtualTime until)
     {
         // The sizes of a mix vary, so it may fill the array a little early. One more step always fits.
         int expected = count * _source.MeanSize, step = Math.Min(PreparedAtOnce, _openMax);
         ArrayBufferWriter<byte> prepared = new(expected + (step * _source.LargestSize));
         for (int made = 0; made < count && prepared.WrittenCount < expected && MonotonicClock.Instance.Now < until; made += step)
-            prepared.Write(_source.NextOnAllCores(Math.Min(step, count - made)));
+            prepared.Write(_source.Next(Math.Min(step, count - made)));
         _prepared = prepared.WrittenMemory;
+        return _prepared.Length / _source.MeanSize;
     }
 
     /// <summary>Sets the measurement window.</summary>
@@ -95,7 +97,7 @@ internal sealed partial class OriginDriver : IChannelEvents, IAsyncDisposable
     /// <param name="until">Its end.</param>
     public void Start(ArrivalClock arrivals, VirtualTime start, VirtualTime until)
     {
-        var schedule = new LoadSchedule(arrivals, start, until, _latenessMax);
+        var schedule = new LoadSchedule(arrivals, start, until, _latenessMax) { Pause = Pause };
         _thread = new Thread(() => Run(schedule, until + _latenessMax)) { IsBackground = true, Name = $"load {_node}" };
         _thread.Start();
     }

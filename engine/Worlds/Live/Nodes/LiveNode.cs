@@ -2,6 +2,7 @@ using System.Net;
 using Akka.Actor;
 using Aurigraph.Experiment;
 using Aurigraph.Live.Compute;
+using Aurigraph.Live.Disks;
 using Aurigraph.Live.Endpoints;
 using Aurigraph.Live.Intake;
 using Aurigraph.Live.Journal;
@@ -58,7 +59,8 @@ internal sealed partial class LiveNode : IAsyncDisposable
 
     private LiveNode(NodeId id, NodeHostOptions options, SharedParts shared)
     {
-        (Id, _options, _shared, _faults) = (id, options, shared, options.TakesFaults ? new NodeFaults() : null);
+        (Id, _options, _shared) = (id, options, shared);
+        _faults = options.TakesFaults ? new NodeFaults(EmulatedDisk.Of(options.Experiment, id, options.BandwidthFile)) : null;
         _log = options.Logs.For(id);
         _peerLog = new PeerLog(_log);
     }
@@ -241,7 +243,7 @@ internal sealed partial class LiveNode : IAsyncDisposable
         // Start the node before the endpoints, which take long to start: a cluster that was killed as a whole commits again meanwhile.
         system.ActorOf(entry.Props, "node");
         _entry = entry;
-        var counters = new NodeCounters(meter, peers, memory, network, storage, _shared.Membership.View, Id);
+        var counters = new NodeCounters(meter, peers, memory, network, storage, _shared.Membership.View, Id, new(_faults?.Disk));
         if (journal is not null)
             _opened.OnClose(_shared.Usage!.Add(Id, journal, counters, loop));
         SingleSubmissions? submissions =

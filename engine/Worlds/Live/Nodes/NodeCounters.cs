@@ -1,3 +1,4 @@
+using Aurigraph.Live.Disks;
 using Aurigraph.Live.Membership;
 using Aurigraph.Live.Memory;
 using Aurigraph.Live.Network;
@@ -13,7 +14,7 @@ namespace Aurigraph.Live.Nodes;
 /// <summary>Combines the counters of a node's parts.</summary>
 internal sealed class NodeCounters(
     NodeMeter meter, PeerProtocols peers, CountedMemory memory, SocketNetwork network, NodeStorage storage, MembershipView membership,
-    NodeId node)
+    NodeId node, DiskBusyTime disk)
 {
     /// <summary>Reads all measurements for the endpoints.</summary>
     public NodeReading Read()
@@ -50,7 +51,7 @@ internal sealed class NodeCounters(
             SentBytes = counts.Lanes.Sum(l => l.SentBytes),
             ReceivedBytes = counts.Lanes.Sum(l => l.ReceivedBytes),
             WrittenBytes = storage.Counters.BytesWritten,
-            DiskBusyNanoseconds = storage.Counters.BusyNanoseconds,
+            DiskBusyNanoseconds = disk.Read(storage.Counters.BusyNanoseconds),
             Memory = Held(counts),
             Store = StoreUsed(),
             Runtime = new RuntimeUse { WriterNanoseconds = storage.Counters.WriterNanoseconds },

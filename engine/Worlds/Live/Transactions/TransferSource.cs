@@ -12,6 +12,9 @@ public sealed class TransferSource
 {
     private const long MaxAmount = 100;
 
+    /// <summary>Waking other threads pays only for this many signatures. A driver that falls behind soon has such groups.</summary>
+    private const int ParallelMin = 32;
+
     private readonly ExperimentDefinition _experiment;
     private readonly uint _driver;
     private readonly int _payload;
@@ -58,22 +61,20 @@ public sealed class TransferSource
     /// sequence.</summary>
     public ulong FirstNonce => _first + 1;
 
-    /// <summary>Creates the next transactions, one after the other in one array.</summary>
+    /// <summary>Creates the next transactions, one after the other in one array. Many are signed on all cores.</summary>
     /// <param name="count">Their number; not negative.</param>
     /// <param name="room">The bytes that the array has before them, for the caller to fill.</param>
     public byte[] Next(int count, int room = 0)
     {
         byte[] content = Unsigned(count, room);
-        foreach (Range range in new TransactionRanges(_keys is null ? [] : content.AsSpan(room), Size))
-            Sign(content.AsSpan(room)[range]);
-        return content;
-    }
-
-    /// <summary>Like <see cref="Next"/>, but signs on all cores. For use before the load begins.</summary>
-    public byte[] NextOnAllCores(int count)
-    {
-        byte[] content = Unsigned(count, room: 0);
-        Parallel.ForEach(new TransactionRanges(content, Size).ToArray(), range => Sign(content.AsSpan(range)));
+        if (_keys is null)
+            return content;
+        Range[] ranges = new TransactionRanges(content.AsSpan(room), Size).ToArray();
+        void SignOne(Range range) => Sign(content.AsSpan(room)[range]);
+        if (count < ParallelMin)
+            Array.ForEach(ranges, SignOne);
+        else
+            Parallel.ForEach(ranges, SignOne);
         return content;
     }
 

@@ -79,10 +79,17 @@ internal sealed class ReadThread : IReadQueue
     {
         try
         {
+            var blocked = new BlockedTime();
+            _disk?.AddReader(blocked.Read);
             while (Next() is { } read)
             {
+                blocked.SetWorking(isWorking: true);
                 _disk?.BeforeRead();
-                read();
+                if (_disk?.Emulated is { } emulated)
+                    emulated.Read(read);
+                else
+                    read();
+                blocked.SetWorking(isWorking: false);
             }
         }
         catch (Exception failure)

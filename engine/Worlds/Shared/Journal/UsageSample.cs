@@ -18,7 +18,7 @@ public sealed record UsageSample
     /// <summary>Bytes written by the log and the stores.</summary>
     public required long WrittenBytes { get; init; }
 
-    /// <summary>Time during which a durable write was in progress, in nanoseconds.</summary>
+    /// <summary>Time during which a durable write or a read waited for the disk, in nanoseconds.</summary>
     public required long DiskBusyNanoseconds { get; init; }
 
     /// <summary>Look-ups in the state store.</summary>

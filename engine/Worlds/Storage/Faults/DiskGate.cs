@@ -1,3 +1,5 @@
+using System.Collections.Concurrent;
+
 namespace Aurigraph.Storage.Faults;
 
 /// <summary>The way from the stores of a node to its disk. Live runs use it to make requests fail, hang or take longer. Safe to
@@ -12,6 +14,7 @@ public sealed class DiskGate
     private const double StretchMax = 1e9;
 
     private readonly object _lock = new();
+    private readonly ConcurrentQueue<Func<long>> _readers = new();
     private DiskTroubles _troubles;
     private double _speed = 1;
 
@@ -20,6 +23,12 @@ public sealed class DiskGate
 
     /// <summary>Times the writes; null if they cannot be slowed down.</summary>
     public TimeProvider? Clock { get; init; }
+
+    /// <summary>Gives requests the times of the scenario's disk; null to leave them those of the real one.</summary>
+    public IEmulatedDisk? Emulated { get; init; }
+
+    /// <summary>How long each reading thread has waited for the disk, in nanoseconds. New threads are added at the end.</summary>
+    public IEnumerable<long> ReadWaits => _readers.Select(waited => waited());
 
     /// <summary>Sets what is wrong with the disk from now on. Requests that hang continue when the disk no longer hangs.</summary>
     public void Set(DiskTroubles troubles) => Set(troubles, speed: 1);
@@ -49,6 +58,7 @@ public sealed class DiskGate
     /// <summary>Call it after a write. Blocks for as long as a slow disk would still need, or until the next change.</summary>
     internal void AfterWrite(long started)
     {
+        Emulated?.EndWrites();
         lock (_lock)
         {
             if (_speed >= 1 || Clock is null)
@@ -63,6 +73,9 @@ public sealed class DiskGate
     /// <summary>Call it before a read. Blocks while the disk hangs.</summary>
     /// <exception cref="IOException">The disk cannot be read.</exception>
     internal void BeforeRead() => Pass(DiskTroubles.Unreadable, "Input/output error", InputOutputError);
+
+    /// <summary>Adds a thread to the <see cref="ReadWaits"/>. A node has a fixed number of them.</summary>
+    internal void AddReader(Func<long> waited) => _readers.Enqueue(waited);
 
     private void Pass(DiskTroubles failure, string message, int code)
     {

@@ -1,0 +1,95 @@
+using Aurigraph.Experiment;
+using Aurigraph.Live.Disks;
+using Aurigraph.Live.Time;
+using Aurigraph.Measurement;
+using Aurigraph.Testbed.Budgets;
+using Aurigraph.Units;
+
+namespace Aurigraph.Testbed.Emulation;
+
+/// <summary>Imposes the cores and disks of a scenario on the processes of a live run, from just before the load until the nodes stop.
+/// With a slowdown of N, every rate is divided by N, so that the scale model saturates where the design does. This is the method of DieCast
+/// (Gupta, Vishwanath and Vahdat, 2008).</summary>
+internal sealed class HardwareEmulation : IAsyncDisposable
+{
+    private readonly ExperimentDefinition _experiment;
+    private readonly ContainerBudgets _budgets;
+    private readonly EmulatedCores _cores;
+    private readonly DiskSchedule[] _disks;
+    private readonly MergeTraffic[] _merges;
+    private readonly PeriodicTimer _steps = new(TimeSpan.FromMilliseconds(250));
+    private HashSet<NodeThread> _threads = [];
+    private Task? _following;
+
+    /// <summary>Prepares the emulation before any node starts.</summary>
+    public HardwareEmulation(LiveRunOptions options, ContainerBudgets budgets)
+    {
+        (_experiment, _budgets, _cores) = (options.Experiment, budgets, new EmulatedCores(options.Experiment, budgets));
+        _disks = DiskSchedule.All(_experiment, options.ScenarioFile);
+        _merges = [.. _disks.Select(disk => new MergeTraffic(disk))];
+    }
+
+    /// <summary>A warning for each budget that this run cannot enforce, beyond a general lack of control groups.</summary>
+    public IEnumerable<Warning> Gaps => Unenforced().Select(gap => new Warning(Warning.NotEmulated, gap));
+
+    /// <summary>What the emulation did.</summary>
+    public EmulationFacts Facts => new(_cores.Refunds, _disks.Max(disk => disk.Overrun.Seconds));
+
+    /// <summary>Measures the idle nodes for a few seconds, and imposes the budgets.</summary>
+    public async Task ImposeAsync(CancellationToken cancellation)
+    {
+        await _cores.MeasureIdleAsync(cancellation).ConfigureAwait(false);
+        _cores.Impose();
+        Array.ForEach(_disks, disk => disk.IsOn = true);
+        Step();
+        _following = FollowAsync();
+    }
+
+    /// <summary>Lifts the budgets. It may be called again.</summary>
+    public async ValueTask DisposeAsync()
+    {
+        _steps.Dispose();
+        if (Interlocked.Exchange(ref _following, null) is not { } following)
+            return;
+        await following.ConfigureAwait(false);
+        Array.ForEach(_disks, disk => disk.IsOn = false);
+        _cores.Lift();
+    }
+
+    private async Task FollowAsync()
+    {
+        while (await _steps.WaitForNextTickAsync().ConfigureAwait(false))
+            Step();
+    }
+
+    /// <summary>Nodes start some threads only under load, and a fault can restart a process.</summary>
+    private void Step()
+    {
+        HashSet<NodeThread> running = NodeThread.Of(_budgets.Processes);
+        foreach (NodeThread started in running.Except(_threads))
+        {
+            _cores.OnStarted(started);
+            Array.ForEach(_merges, merges => merges.OnStarted(started));
+        }
+        foreach (NodeThread ended in _threads.Except(running))
+        {
+            _cores.OnEnded(ended);
+            Array.ForEach(_merges, merges => merges.OnEnded(ended));
+        }
+        _threads = running;
+        VirtualTime now = MonotonicClock.Instance.Now;
+        Array.ForEach(_merges, merges => merges.Step(now));
+    }
+
+    private IEnumerable<string> Unenforced()
+    {
+        if (_experiment.Live.Slowdown > 1 && _budgets.Containers.Values.Any(group => group.Threads is null))
+            yield return "Single threads are not slowed, because that needs cgroup v1. Only event loops are checked afterwards.";
+        if (_experiment.Storage.Engine == StateEngine.LevelDb || !File.Exists("/proc/self/io"))
+            yield return "Merges of the state store take no disk time, because only those of RocksDB on Linux can be counted.";
+        if (_experiment.Workload.ClientHost is { } host)
+            yield return $"The load driver takes none of the cores of host {host}, because it runs in the process of the command.";
+        if (_experiment.Deployment.OnMemoryLimit != MemoryLimitAction.Kill)
+            yield return "The page cache is not limited, because the kernel limits memory only with `deployment.onMemoryLimit: kill`.";
+    }
+}
