@@ -1,5 +1,6 @@
 using Aurigraph.Capacity.Study;
 using Aurigraph.Reports.Capacity.Decision;
+using Aurigraph.Reports.Capacity.Live;
 using Aurigraph.Reports.Capacity.Tables;
 using Aurigraph.Reports.Capacity.Wording;
 using Aurigraph.Reports.Model;
@@ -17,6 +18,7 @@ internal static class CapacitySummary
         string folder = Path.GetDirectoryName(view.Options.PagePath) ?? "";
         string file = screen.RemedyFile is { } name ? $" See {Path.Combine(folder, name)}." : "";
         yield return Said(new("cause", screen.Cause), new("remedy", screen.Remedy + file), new("conditions", screen.Conditions));
+        yield return Said(ConfirmationWords.Of(view));
         if (view.Scenarios.Count > 0)
             yield return DecisionTables.Brief(view);
         yield return Said(view.Study.Unfinished.Select(s => new Fact("unfinished", Estimate(s))));

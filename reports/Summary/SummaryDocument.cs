@@ -189,7 +189,7 @@ public static class SummaryDocument
         ["overrides"] = List(diagnosis.Remedy.Overrides, text => JsonValue.Create(text)),
     };
 
-    private static JsonObject Of(Bottleneck bottleneck) => new()
+    internal static JsonObject Of(Bottleneck bottleneck) => new()
     {
         ["resource"] = bottleneck.Resource,
         ["where"] = bottleneck.Where,

@@ -20,7 +20,7 @@ internal static class ConsoleSummary
 
     private const int ThresholdsMax = 4;
     private const int WarningsMax = 3;
-    private const string NoLimits = "live.budgets-not-enforced";
+    private const string NoLimits = Warning.NoBudgets;
     private const double NearLimit = 0.5;
 
     /// <summary>Warnings that a bad verdict with its cause makes needless: they foresee it, or list its symptoms.</summary>

@@ -467,6 +467,9 @@ public sealed record Warning(string Code, string Text)
     /// <summary>The code for a run on emulated hardware whose figures say nothing about the design.</summary>
     public const string Void = "live.void";
 
+    /// <summary>The code for a live run whose containers have no limits on cores and memory.</summary>
+    public const string NoBudgets = "live.budgets-not-enforced";
+
     /// <summary>The code for a budget that a run on emulated hardware does not enforce.</summary>
     public const string NotEmulated = "live.not-emulated";
 

@@ -58,6 +58,7 @@ public static class CapacityDocument
             ["replay"] = study.ReplayCommand,
             ["environment"] = Of(study.Environment),
             ["liveComparison"] = live is null ? null : Of(live),
+            ["confirmations"] = ConfirmationDocument.Of(study),
             ["effort"] = Of(study.Effort),
             ["scenarios"] = List(view.Scenarios, s => Of(s.Capacity, DailyWrites.Of(s), study)),
             ["cases"] = List(study.Cases, c => new JsonObject { ["change"] = c.Change, ["tps"] = Number(c.Tps),

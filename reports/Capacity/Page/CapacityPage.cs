@@ -1,4 +1,5 @@
 using Aurigraph.Reports.Capacity.Decision;
+using Aurigraph.Reports.Capacity.Live;
 using Aurigraph.Reports.Capacity.Tables;
 using Aurigraph.Reports.Capacity.Wording;
 using Aurigraph.Reports.Charts;
@@ -29,6 +30,7 @@ internal static class CapacityPage
             Answer("Cause:", screen.Cause),
             Answer("Remedy:", screen.Remedy) with { Link = screen.RemedyFile is { } file ? (file, file) : null },
             Answer("Conditions:", screen.Conditions),
+            .. ConfirmationWords.Of(view).Select(fact => Answer($"{char.ToUpperInvariant(fact.Name[0])}{fact.Name[1..]}:", fact.Text)),
             Answer("Service level:", view.Study.ServiceLevelReason.Length > 0 ? ServiceLevel.Explained(view.Study) : ""),
         ];
         return sentences.Where(sentence => sentence.Text.Length > 0);

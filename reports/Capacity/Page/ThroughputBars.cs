@@ -24,7 +24,7 @@ internal static class ThroughputBars
     {
         IReadOnlyList<ScenarioView> rows = view.Charted;
         bool hasBest = rows.Any(s => s.Capacity.Tuned is not null);
-        Legend legend = LegendOf(hasBest, rows.Any(s => s.Need > 0));
+        Legend legend = LegendOf(hasBest, rows.Any(s => s.Need > 0), rows.Any(s => LiveTps(s) > 0));
         int top = legend.Height + 8, rowHeight = (2 * BarHeight) + RowsApart, bottom = top + (rows.Count * rowHeight);
         var canvas = new SvgCanvas("figures", Width, bottom + 22, "Throughput: " + string.Join("; ", rows.Select(Described)));
         ChartFrame frame = new(canvas, AxisOf(rows)) { Left = Left, Top = top, Right = Right, Bottom = bottom };
@@ -35,17 +35,27 @@ internal static class ThroughputBars
         return canvas;
     }
 
+    /// <summary>The highest load, corrected by the error that its projection had under overload; 0 without a live run. The committed rate
+    /// itself belongs to another load and to other cores than the bar does.</summary>
+    private static double LiveTps(ScenarioView scenario) => scenario.Capacity.Confirmation?.Overload is { ProjectedTps: > 0 } run
+        ? StudyView.Sustained(scenario.Capacity) / (1 + run.Error) : 0;
+
+    /// <summary>Draws a triangle that points down at a place.</summary>
+    private static void MarkLive(SvgCanvas canvas, double x, double y) => canvas.Polygon("best", [(x, y), (x - 5, y - 8), (x + 5, y - 8)]);
+
     private static string Described(ScenarioView scenario) =>
         $"{scenario.Label} {LoadWords.About(StudyView.Sustained(scenario.Capacity))} TPS as written"
         + (scenario.Capacity.Tuned is { } best ? $", {NumberFormat.Count(best.SustainedTps)} at best" : "");
 
-    private static Legend LegendOf(bool hasBest, bool hasNeed)
+    private static Legend LegendOf(bool hasBest, bool hasNeed, bool hasLive)
     {
         List<Legend.Entry> entries = [Legend.Swatch("f2", "as written")];
         if (hasBest)
             entries.Add(Legend.Swatch("best", "best settings"));
         if (hasNeed)
             entries.Add(new Legend.Entry("planned", 4, (canvas, x, y) => canvas.Line("limit over", x + 2, y - 5.5, x + 2, y + 5.5)));
+        if (hasLive)
+            entries.Add(new Legend.Entry("real nodes", 10, (canvas, x, y) => MarkLive(canvas, x + 5, y + 4)));
         return new Legend(entries, Width);
     }
 
@@ -53,7 +63,7 @@ internal static class ThroughputBars
     private static Axis AxisOf(IReadOnlyList<ScenarioView> rows)
     {
         double[] loads = [.. rows.SelectMany(s => new[] { StudyView.Sustained(s.Capacity), s.Capacity.Tuned?.SustainedTps ?? 0, s.Need })
-            .Where(tps => tps > 0 && double.IsFinite(tps)).DefaultIfEmpty(1_000)];
+            .Concat(rows.Select(LiveTps)).Where(tps => tps > 0 && double.IsFinite(tps)).DefaultIfEmpty(1_000)];
         return Axis.InPowersOfTen(loads.Min() / 2, loads.Max()) with { Label = NumberFormat.Short };
     }
 
@@ -69,6 +79,11 @@ internal static class ThroughputBars
         else
         {
             Bar(frame, "f2", written, middle - (BarHeight / 2.0), scenario.Need);
+        }
+        if (LiveTps(scenario) is > 0 and double live)
+        {
+            double barTop = middle - (scenario.Capacity.Tuned is null ? BarHeight / 2.0 : BarHeight);
+            MarkLive(frame.Canvas, frame.X(live), barTop + 2);
         }
         if (scenario.Need <= 0)
             return;

@@ -33,7 +33,7 @@ public sealed record BuildComparison(string Program, IReadOnlyList<BuildRun> Run
     /// <summary>The warnings of single runs that weaken the comparison, with the number of runs that had each.</summary>
     internal IEnumerable<KeyValuePair<string, int>> Disturbances => Runs
         .SelectMany(run => (run.Summary.Document["warnings"] as JsonArray ?? []).Select(warning => ResultFile.Text(warning?["code"])))
-        .OfType<string>().Where(code => code is "live.machine-busy" or "live.load-not-sent" or "live.budgets-not-enforced" or Warning.Void)
+        .OfType<string>().Where(code => code is "live.machine-busy" or "live.load-not-sent" or Warning.NoBudgets or Warning.Void)
         .CountBy(code => code, StringComparer.Ordinal);
 
     /// <summary>Checks a rule before any run is made.</summary>

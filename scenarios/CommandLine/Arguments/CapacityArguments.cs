@@ -51,6 +51,12 @@ internal sealed class CapacityArguments
         Description = "Does not search for other hardware if no scenario sustains its planned load.",
     };
 
+    private readonly Option<bool> _live = new("--live")
+    {
+        Description = "Confirms each highest load with real processes on this machine, in slow motion if they do not fit. Takes " +
+            "minutes for each scenario.",
+    };
+
     private readonly Option<bool> _details = new("--details")
     {
         Description = "Also prints the limit and the best settings of each scenario, and what the study cost.",
@@ -76,7 +82,7 @@ internal sealed class CapacityArguments
 
     /// <summary>All options, in the order of the help.</summary>
     public IEnumerable<Option> All =>
-        [_slo, _require, _seeds, _thorough, _curves, _noPlan, _details, _output, _measured, _json, _junit];
+        [_slo, _require, _seeds, _thorough, _curves, _noPlan, _live, _details, _output, _measured, _json, _junit];
 
     /// <summary>Reads the options.</summary>
     /// <param name="command">The parsed command line.</param>
@@ -115,6 +121,7 @@ internal sealed class CapacityArguments
             .Select(text => ThresholdReader.ReadOfStudy(text, out Threshold? limit) is null ? limit : null).OfType<Threshold>()])
     {
         HasDetails = parsed.GetValue(_details),
+        IsLive = parsed.GetValue(_live),
     };
 
     private IReadOnlyList<Threshold> Conditions(ArgumentReading reading)
@@ -138,4 +145,7 @@ internal sealed record CapacityOutput(string Folder, string? Measured, bool Json
 {
     /// <summary>Whether to print more than the first screen.</summary>
     public bool HasDetails { get; init; }
+
+    /// <summary>Whether real processes confirm the knees.</summary>
+    public bool IsLive { get; init; }
 }

@@ -1,5 +1,6 @@
 using System.CommandLine;
 using System.Globalization;
+using Aurigraph.Calibration.Scaling;
 using Aurigraph.Capacity.Search;
 using Aurigraph.Capacity.Study;
 using Aurigraph.CommandLine.Arguments;
@@ -15,7 +16,9 @@ using Aurigraph.Reports.Comparison;
 using Aurigraph.Reports.Output;
 using Aurigraph.Runs;
 using Aurigraph.Runs.Progress;
+using Aurigraph.Studies.Accuracy;
 using Aurigraph.Studies.Capacity;
+using Aurigraph.Studies.Confirming;
 using Aurigraph.Units;
 
 namespace Aurigraph.CommandLine.Commands;
@@ -83,6 +86,7 @@ internal static class CapacityCommand
             using var interrupt = new Interrupt();
             using var watched = ProgressFile.OfStudy(folder, scenarios.Select(s => s.Experiment.Name));
             CapacityStudy study = place.Run(runner => StudyRun.Execute(order, scenarios, runner, place.Display, watched, interrupt.Token));
+            study = wanted.IsLive ? Confirmed(study, scenarios, folder, place.Display, interrupt.Token) : study;
             folder = CapacityReport.FolderFor(study, folder);
             bool isGood = !study.Partial && StudyConditions.Of(study, wanted.Requirements).All(c => c.Holds);
             var inTerminal = new CapacityReportOptions { PagePath = Path.Combine(folder, "report.html"), HasDetails = wanted.HasDetails };
@@ -117,6 +121,14 @@ internal static class CapacityCommand
         }
     }
 
+    private static CapacityStudy Confirmed(
+        CapacityStudy study, IReadOnlyList<LoadedScenario> scenarios, string folder, IProgressDisplay display, CancellationToken stop)
+    {
+        string besideReport = Path.GetFullPath(Path.Combine(folder, ".."));
+        var worlds = new LedgerWorlds(besideReport, display, stop);
+        return new KneeConfirmation(worlds, SlowMotion.SpeedNow, display.Say).AddTo(study, scenarios);
+    }
+
     /// <summary>Prints which conditions fail: the verdict on a scenario, or what the user requires of its figures.</summary>
     private static int Judge(CapacityStudy study, CapacityOutput wanted)
     {
@@ -130,6 +142,8 @@ internal static class CapacityCommand
             Terminal.Warn(lines);
         else
             Terminal.Print(lines);
+        if (study.Scenarios.Any(s => s.Confirmation is { IsUnsafe: true }))
+            return ExitCode.Violation;
         return failed.Count > 0 ? ExitCode.Failed : ExitCode.Done;
     }
 

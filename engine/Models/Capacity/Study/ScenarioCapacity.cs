@@ -62,6 +62,9 @@ public sealed record ScenarioCapacity
     /// <summary>What its hardware sustains with the best settings; null if it needs none, or none help.</summary>
     public BestSettings? Tuned { get; init; }
 
+    /// <summary>What real processes made of the knee; null if they were not asked to.</summary>
+    public LiveConfirmation? Confirmation { get; init; }
+
     /// <summary>Whether it misses its planned load, or sustains no load at all.</summary>
     public bool NeedsBetterSettings => Knee is { } knee ? knee.Mid < Experiment.Workload.PeakRate : Outcome != CapacityOutcome.Unbounded;
 

@@ -29,7 +29,7 @@ internal sealed class ContainerBudgets : IDisposable
     {
         if (!isolated)
         {
-            _warnings.Add(new Warning("live.budgets-not-enforced",
+            _warnings.Add(new Warning(Warning.NoBudgets,
                 "All nodes run in one process, so the core and memory limits of containers are not enforced. "
                 + "The CPU and memory figures of a node are its share of the whole process, including the load driver."));
             return;
@@ -56,7 +56,7 @@ internal sealed class ContainerBudgets : IDisposable
             Dispose();
             _groups.Clear();
             _hosts.Clear();
-            Failure = new Warning("live.budgets-not-enforced",
+            Failure = new Warning(Warning.NoBudgets,
                 $"The core and memory limits of containers are not enforced: {problem.Message.TrimEnd('.')}. {system.LimitsAdvice}");
             _warnings.Add(Failure);
         }
