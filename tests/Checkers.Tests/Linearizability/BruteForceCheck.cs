@@ -22,7 +22,10 @@ internal static class BruteForceCheck
                 return false;
             if (usable.All(o => o.Outcome == OperationOutcome.Unknown || order.Contains(o)))
                 return true;
-            return usable.Where(o => !order.Contains(o)).Any(o => Goes([.. order, o]));
+            // An operation that overtakes a completed one leaves no place for it, however the order goes on.
+            Operation<TInput, TOutput>[] rest = [.. usable.Where(o => !order.Contains(o))];
+            return rest.Where(o => !rest.Any(other => other.Outcome == OperationOutcome.Completed && other.Returned < o.Invoked))
+                .Any(o => Goes([.. order, o]));
         }
     }
 
