@@ -12,6 +12,10 @@ internal sealed class LiveErrors(AccuracyResult result)
 {
     private readonly IReadOnlyList<MetricError> _metrics = MetricError.Of(result.Rows);
 
+    // A row without a corrected projection counts as -100 %, like one without a blind projection.
+    private readonly IReadOnlyList<MetricError> _corrected = result.Rows.All(r => r.Row.Corrected is null) ? []
+        : MetricError.Of([.. result.Rows.Select(r => new PredictedRow(r.Row, r.Row.Corrected))]);
+
     public bool IsEmpty => _metrics.Count == 0;
 
     public ReportTable Table => new("live-errors", "Errors of projections without a pilot",
@@ -33,6 +37,8 @@ internal sealed class LiveErrors(AccuracyResult result)
     {
         get
         {
+            if (_corrected.Count > 0)
+                yield return $"Mean errors at the measured speed, as recorded: {string.Join(", ", _corrected.Select(Brief))}.";
             yield return Coverage("The shipped 90 % intervals", _metrics.Select(Shipped), "this program has none for these metrics");
             yield return Coverage("Leave-one-out intervals of this validation set", _metrics.Select(m => m.LeavingOneOut()),
                 $"a metric needs {ErrorFactors.RatiosMin + 1} rows");
@@ -56,6 +62,7 @@ internal sealed class LiveErrors(AccuracyResult result)
         ["meanAbsolute"] = m.MeanAbsolute,
         ["bias"] = m.Bias,
         ["worst"] = m.Worst,
+        ["meanAbsoluteAtMeasuredSpeed"] = _corrected.FirstOrDefault(corrected => corrected.Metric == m.Metric)?.MeanAbsolute,
         ["repeated"] = Differences(m).Length,
         ["betweenRuns"] = Differences(m) is [_, ..] pairs ? pairs.Average() : null,
         ["shipped"] = Json(Shipped(m)),

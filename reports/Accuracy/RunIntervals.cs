@@ -56,7 +56,7 @@ public static class RunIntervals
 
     private static string Short(ModelInterval interval) => interval.Figure == LedgerMetric.Cpu.Key ? "CPU" : interval.Figure;
 
-    private static string Name(ModelInterval interval) => LedgerMetric.All.Single(m => m.Key == interval.Figure).Words
+    private static string Name(ModelInterval interval) => LedgerMetric.All.First(m => m.Key == interval.Figure).Words
         + (interval.Figure == LedgerMetric.Cpu.Key || interval.Figure == LedgerMetric.Memory.Key ? " of all containers" : "");
 
     private static string Range(ModelInterval interval) =>

@@ -16,6 +16,7 @@ internal static class MeasurementColumns
     public const string Source = "source";
     public const string Note = "note";
     public const string Work = "work";
+    public const string Corrected = "corrected";
     public const string Busiest = "busiest";
     public const string Protocol = "protocol";
 
@@ -23,9 +24,10 @@ internal static class MeasurementColumns
     public static readonly IReadOnlyList<string> Required = [Row, Scenario, Metric, Measured, Unit, Use, Source];
 
     /// <summary>Columns with numbers.</summary>
-    public static readonly IReadOnlyList<string> Numbers = [Measured, Projected, Repeated, ReadingError, Work, Busiest];
+    public static readonly IReadOnlyList<string> Numbers = [Measured, Projected, Repeated, ReadingError, Work, Busiest, Corrected];
 
     /// <summary>All columns, in their usual order.</summary>
     public static readonly IReadOnlyList<string> All =
-        [Row, Scenario, Set, Metric, Measured, Unit, Use, ReadingError, Source, Note, Projected, Repeated, Work, Busiest, Protocol];
+        [Row, Scenario, Set, Metric, Measured, Unit, Use, ReadingError, Source, Note, Projected, Repeated, Work, Busiest, Protocol,
+            Corrected];
 }

@@ -98,6 +98,7 @@ internal sealed class MeasurementTableReader
             : Figure(Cell(MeasurementColumns.Metric), Cell(column), Cell(MeasurementColumns.Unit),
                 scenario.Text == MeasurementRow.Elections, column).Measured;
         double? projected = Further(MeasurementColumns.Projected), repeated = Further(MeasurementColumns.Repeated);
+        double? corrected = Further(MeasurementColumns.Corrected);
         if (_errors.Count > before)
             return null;
         var row = new MeasuredRow
@@ -112,6 +113,7 @@ internal sealed class MeasurementTableReader
             IsDrawn = Index(MeasurementColumns.Projected) >= 0,
             Projected = projected,
             Repeated = repeated,
+            Corrected = corrected,
             WorkShare = work,
             Busiest = busiest,
             Protocol = Optional(MeasurementColumns.Protocol) is { Length: > 0 } protocol ? protocol : null,

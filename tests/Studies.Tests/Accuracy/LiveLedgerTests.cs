@@ -77,6 +77,25 @@ public sealed class LiveLedgerTests : IDisposable
     }
 
     [Fact]
+    public void Two_full_machines_differ_in_the_CPU_time_of_a_transaction()
+    {
+        _ledger.Add(Overloaded, repeats: false);
+
+        Assert.Equal(-0.2, _folder.Summary().ErrorOf(LedgerMetric.CpuPerTransaction)!.Bias, 1e-9);
+    }
+
+    [Fact]
+    public void A_slower_machine_causes_a_blind_error_but_none_at_the_measured_speed()
+    {
+        _folder.Begin(CostTableFile.Text(CostTableFile.Reference with { MachineSpeed = 0.5 }));
+
+        _ledger.Add(Overloaded, repeats: false);
+
+        Assert.Equal((10_000, 8_000, 8_000), (Throughput.Row.Projected, Throughput.Row.Corrected, Throughput.Row.Measured));
+        Assert.Contains(Lines(), line => line.Contains("at the measured speed", StringComparison.Ordinal));
+    }
+
+    [Fact]
     public void An_overload_that_the_nodes_carry_is_doubled_so_that_a_large_error_counts()
     {
         _worlds.MeasuredTpsMax = 25_000;
@@ -169,7 +188,8 @@ public sealed class LiveLedgerTests : IDisposable
         public Exception? Failure { get; set; }
 
         public RunResult Project(LoadedScenario scenario) =>
-            Run("project", scenario, Calls.Count == 0 && FirstProjectedTps is { } first ? first : ProjectedTpsMax, 10);
+            Run("project", scenario, Calls.Count == 0 && FirstProjectedTps is { } first ? first
+                : ProjectedTpsMax * ((scenario.Experiment.Costs.MachineSpeed / 0.5) ?? 1), 10);
 
         public RunResult Measure(LoadedScenario scenario) =>
             Failure is null ? Run("measure", scenario, MeasuredTpsMax, _measuredP50 += 10) : throw Failure;
@@ -184,6 +204,8 @@ public sealed class LiveLedgerTests : IDisposable
                 Throughput = sample.Throughput with { OfferedTps = offered, CommittedTps = Math.Min(offered, tpsMax) },
                 Finality = sample.Finality with { P50 = p50 },
                 Warnings = Warnings,
+                Cpu = CpuFigures.Of(2, Math.Min(offered, tpsMax)),
+                MachineSpeed = new MachineSpeed(0.4, 0.4, 0.4, 0),
             };
         }
     }

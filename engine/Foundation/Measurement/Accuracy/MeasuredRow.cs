@@ -30,6 +30,9 @@ public sealed record MeasuredRow
     /// <summary>What was projected then; null if nothing was.</summary>
     public double? Projected { get; init; }
 
+    /// <summary>What is projected at the speed that the machine had in the live run; null if that is not known.</summary>
+    public double? Corrected { get; init; }
+
     /// <summary>What a second live run measured; null if there was none.</summary>
     public double? Repeated { get; init; }
 

@@ -13,8 +13,12 @@ public sealed record LedgerMetric(string Path, string Key, string Words, string 
     /// <summary>95th percentile of its finality.</summary>
     public static LedgerMetric P95 { get; } = new("finality.p95", "p95", "finality p95", "ms");
 
-    /// <summary>CPU time of all nodes. Each container of a drawn design has all cores, so the sum is a share of the machine.</summary>
+    /// <summary>CPU time of all nodes, as a share of the machine. Under overload it says little, because both runs fill the machine, so
+    /// new ledgers have <see cref="CpuPerTransaction"/> instead.</summary>
     public static LedgerMetric Cpu { get; } = new("container.cpuUtilisation.sum", "cpu", "CPU time", "ratio");
+
+    /// <summary>CPU time of all nodes for each final transaction.</summary>
+    public static LedgerMetric CpuPerTransaction { get; } = new("cpu.perTransactionMs", "cpu", "CPU time per transaction", "ms");
 
     /// <summary>Peak memory of all containers.</summary>
     public static LedgerMetric Memory { get; } = new("container.memoryPeak.sum", "memory", "peak memory", "B");
@@ -23,5 +27,5 @@ public sealed record LedgerMetric(string Path, string Key, string Words, string 
     public static LedgerMetric Throughput { get; } = new("throughput.committedTps", "throughput", "highest throughput", "/s");
 
     /// <summary>All of them, in the order of reports.</summary>
-    public static IReadOnlyList<LedgerMetric> All { get; } = [P50, P95, Cpu, Memory, Throughput];
+    public static IReadOnlyList<LedgerMetric> All { get; } = [P50, P95, Cpu, CpuPerTransaction, Memory, Throughput];
 }

@@ -1,3 +1,4 @@
+using Aurigraph.Calibration.Machines;
 using Aurigraph.Capacity.Accuracy;
 using Aurigraph.Experiment;
 using Aurigraph.Measurement;
@@ -10,8 +11,8 @@ using Aurigraph.Units;
 
 namespace Aurigraph.Studies.Accuracy;
 
-/// <summary>Fills a ledger: projects each design, runs it live, and saves its rows at once. No measurement reaches a projection, and
-/// which metrics a design has is decided before it runs live.</summary>
+/// <summary>Fills a ledger: projects each design, runs it live, and saves its rows at once. Which metrics a design has is decided before
+/// it runs live. No measurement reaches its projection, and only the speed of the machine reaches the corrected one.</summary>
 /// <param name="folder">The ledger, with its cost table.</param>
 /// <param name="machine">The machine.</param>
 /// <param name="worlds">Runs the designs.</param>
@@ -50,10 +51,14 @@ public sealed class LiveLedger(LedgerFolder folder, LedgerMachine machine, ILedg
         {
             (DrawnDesign design, long tps) = Loaded(drawn);
             (LoadedScenario scenario, RunResult projected, RunResult measured) = Compare(design, tps);
-            LedgerMetric[] metrics = design.IsOverloaded ? [LedgerMetric.Cpu, LedgerMetric.Memory, LedgerMetric.Throughput]
-                : [LedgerMetric.P50, LedgerMetric.P95, LedgerMetric.Cpu, LedgerMetric.Memory];
-            MeasuredRow[] rows = [.. metrics.Select(m =>
-                Row(design, m, projected, measured) with { WorkShare = FinalityWork.ShareOf(m, projected, scenario.Experiment) })];
+            LedgerMetric[] metrics = design.IsOverloaded ? [LedgerMetric.CpuPerTransaction, LedgerMetric.Memory, LedgerMetric.Throughput]
+                : [LedgerMetric.P50, LedgerMetric.P95, LedgerMetric.CpuPerTransaction, LedgerMetric.Memory];
+            RunResult? corrected = AtSpeedOf(measured, scenario);
+            MeasuredRow[] rows = [.. metrics.Select(m => Row(design, m, projected, measured) with
+            {
+                WorkShare = FinalityWork.ShareOf(m, projected, scenario.Experiment),
+                Corrected = corrected is null ? null : Figure(corrected, m),
+            })];
             _rows.AddRange(rows);
             folder.Save(_rows);
             string load = $"{NumberFormat.Short(measured.Throughput.OfferedTps)} TPS";
@@ -125,6 +130,11 @@ public sealed class LiveLedger(LedgerFolder folder, LedgerMachine machine, ILedg
         }
         return highest;
     }
+
+    /// <summary>Null if the cost table or the run has no speed.</summary>
+    private RunResult? AtSpeedOf(RunResult measured, LoadedScenario scenario) =>
+        SpeedChange.Between(scenario.Experiment.Costs.MachineSpeed, measured.MachineSpeed?.Relative) is { } change
+            ? Safe(worlds.Project(scenario with { Experiment = change.On(scenario.Experiment) })) : null;
 
     private RunResult Project(DrawnDesign design, long tps, string[] times) =>
         Safe(worlds.Project(folder.Put(design.Name, design.Yaml(machine, tps), times)));
