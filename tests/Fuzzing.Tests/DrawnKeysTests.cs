@@ -40,6 +40,7 @@ public sealed partial class DrawnKeysTests
         ("It needs another server, or a client of another protocol.", ["live.postgres", "live.redis", "live.jaeger", "live.grpcPort",
             "live.maxStreamAge"]),
         ("It makes a scale model, which hides what happens at full size.", ["live.slowdown", "live.coreShare"]),
+        ("It gives real processes the hardware that every simulation has.", ["live.emulateHardware"]),
     ];
 
     [Fact]

@@ -1,6 +1,7 @@
 using Aurigraph.Calibration.Calibrating;
 using Aurigraph.Calibration.Fitting;
 using Aurigraph.Calibration.Fitting.ReferenceRuns;
+using Aurigraph.Calibration.Machines;
 using Aurigraph.Experiment;
 using Aurigraph.Measurement;
 using Aurigraph.Runs;
@@ -121,6 +122,21 @@ public class CalibrationTests
         NodeCosts fitted = ReferenceCosts.Of(runs, usual, CancellationToken.None).Table.Node;
 
         Assert.InRange(fitted.Of(NodeCost.QueryPerAccount), 400, 600);
+    }
+
+    [Theory]
+    [InlineData(0.6)]
+    [InlineData(1.6)]
+    public void The_costs_do_not_depend_on_the_speed_that_the_machine_had_in_a_run(double ratio)
+    {
+        ExperimentDefinition signed = Read("signed");
+        CostTable truth = signed.Costs with { VerifySignatureNs = 1.8 * signed.Costs.VerifySignatureNs };
+        var speed = new SpeedChange(ratio);
+        ReferenceRun run = Measured(signed, speed.On(signed with { Costs = truth }).Costs) with { Speed = speed };
+
+        CostTable fitted = ReferenceCosts.Of([run], signed.Costs, CancellationToken.None).Table;
+
+        Assert.InRange(fitted.VerifySignatureNs / truth.VerifySignatureNs, 0.9, 1.1);
     }
 
     [Fact]

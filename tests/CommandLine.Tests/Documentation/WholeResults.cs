@@ -19,6 +19,8 @@ internal static class WholeResults
         RunResult result = SampleResult.Result with
         {
             Slowdown = 2,
+            EmulatesHardware = true,
+            MachineSpeed = new(1, 1, 1, 0) { Rows = [new(0, 1, 1, 0)] },
             Traffic = new(1, 2),
             Software = "etcd",
             ApplicationName = "shop",
@@ -56,6 +58,12 @@ internal static class WholeResults
     {
         CapacityStudy study = SampleDecisions.Tuned(SampleDecisions.Searched(SampleStudies.Drawn(50)), 350_000);
         Duration outage = SampleResult.Experiment.Duration;
+        var confirming = new ConfirmingRun
+        {
+            Slowdown = 2, Seconds = 1, MachineSpeed = 1, OfferedTps = 2, CommittedTps = 1, IsSustained = true, BlindTps = 1,
+            ProjectedTps = 1, Bottleneck = SampleResult.Result.Bottleneck, ProjectedBottleneck = SampleResult.Result.Bottleneck,
+            HasSameBottleneck = true,
+        };
         study = study with
         {
             Unfinished = SampleStudies.Stopped(0).Unfinished,
@@ -63,6 +71,7 @@ internal static class WholeResults
             Scenarios = [.. study.Scenarios.Select(s => s with
             {
                 FallbackReason = "text",
+                Confirmation = new() { Overload = confirming, Steady = confirming },
                 RetryOverload = new(outage, outage), ClaimMode = [new("Text", 1)], Horizon = SampleDecisions.Horizon,
                 Experiment = s.Experiment with
                 {

@@ -46,8 +46,9 @@ public sealed class LiveProjection
             Simulate(e, cancellation) with { ConvertedTo = scenario.EmulatedSlowdown })];
         cancellation.ThrowIfCancellationRequested();
         Leader = scenario.HasDistances ? FirstLeader.Of(experiment, cancellation) : NodeId.None;
-        _latencyMs = scenario.HasDistances
-            ? LatencyMs(scenario.ReadWithoutCosts().Experiment!, cancellation) * (scenario.EmulatedSlowdown ?? 1) : 0;
+        // With emulated hardware, a simulation without costs would still wait for the disks.
+        _latencyMs = scenario.EmulatedSlowdown is not null ? null
+            : scenario.HasDistances ? LatencyMs(scenario.ReadWithoutCosts().Experiment!, cancellation) : 0;
         _basis = new ProjectionBasis(pilot is not null, factor, _simulated[0].Result.TraceHash, reading.ResolvedYaml);
         _guesses = ProjectionGuesses.Of(experiment, scenario, pilot, inProcess);
         _warnings = [.. reading.Warnings.Where(w => w.Code.StartsWith("costs.", StringComparison.Ordinal))

@@ -39,7 +39,7 @@ internal sealed record RunFigures(RunResult Result, ExperimentDefinition Experim
             ("node.memoryPeak.mean", Result.Nodes.Average(n => n.MemoryPeak)),
             ("storage.cacheHitRatio", Result.Storage.CacheHitRatio),
             ("storage.readsPerTransaction", Result.Storage.ReadsPerTransaction),
-            (ProjectedFigure.P50WithoutWaits, (Result.Delays?.WithoutTimersP50 * Slowdown) - latencyMs),
+            (ProjectedFigure.P50WithoutWaits, Result.Delays?.WithoutTimersP50 - latencyMs),
             (ProjectedFigure.CpuPerTransaction, CpuFigures.Of(Cores, tps).PerTransactionMs),
             ("cpu.cores", Cores),
         ];

@@ -1,0 +1,93 @@
+using System.Text.Json;
+using Aurigraph.CommandLine.Tests.Running;
+using Aurigraph.Runs.Tests;
+using Aurigraph.Testbed.Budgets;
+using Aurigraph.Tests.Support;
+
+namespace Aurigraph.CommandLine.Tests.Live;
+
+/// <summary>The budgets are so small that they, and not the speed of the machine, decide what the nodes commit.</summary>
+[Trait("Category", "live")]
+[Trait("Suite", "promises")]
+[Collection(SerialCollection.Name)]
+public sealed class EmulatedHardwareTests : IDisposable
+{
+    private const string CpuGroups = "/sys/fs/cgroup/cpu";
+
+    private static readonly string[] SlowDisk = ["--set", "storage.state=disk", "--set", "costs.diskReadIops=400/s"];
+
+    private readonly ScenarioFolder _folder = ScenarioFolder.With("live.yaml", """
+        schema: aurigraph.sim/1
+        name: live
+        warmup: 1s
+        duration: 4s
+        drain: 0s
+        deployment: { containers: [ { role: validator, cores: 8, memory: 1GB } ] }
+        consensus: { electionTimeout: 200ms, heartbeat: 50ms }
+        batching: { maxDelay: 20ms, maxTransactions: 10 }
+        mempool: { maxTransactions: 40 }
+        storage: { state: memory, cache: 4MB, writeBuffer: 8MB }
+        crypto: { scheme: none }
+        workload: { submitTo: validator, accounts: { count: 500K, skew: none }, stages: [ { rate: 500/s, for: rest } ] }
+        """);
+
+    /// <summary>Why threads cannot get quotas here; null if they can.</summary>
+    public static string? Obstacle
+    {
+        get
+        {
+            try
+            {
+                IControlGroup group = ControlGroups.Detect().Make($"aurigraph-test-{Environment.ProcessId}", 1, memory: null);
+                group.Remove();
+                return group.Threads is null ? "Quotas of threads need cgroup v1." : null;
+            }
+            catch (Exception problem) when (problem is IOException or UnauthorizedAccessException)
+            {
+                return $"Control groups cannot be made here: {problem.Message}";
+            }
+        }
+    }
+
+    private JsonElement Summary => LiveScenario.Summary(_folder);
+
+    private double CommittedTps => Summary.GetProperty("throughput").GetProperty("committedTps").GetDouble();
+
+    public void Dispose() => _folder.Dispose();
+
+    [Fact]
+    public async Task A_slowed_disk_limits_real_nodes_as_it_limits_simulated_ones()
+    {
+        (await _folder.RunAsync(["run", "live.yaml", .. SlowDisk])).Exits(0);
+        double simulated = CommittedTps;
+
+        (await _folder.RunAsProcessAsync(["run", "live.yaml", "--live", "--emulate-hardware", "--slowdown", "2", .. SlowDisk])).Exits(0);
+
+        Assert.InRange(2 * CommittedTps / simulated, 0.9, 1.1);
+        Assert.Equal("disk", Summary.GetProperty("bottleneck").GetProperty("resource").GetString());
+        Assert.True(Summary.GetProperty("machineSpeed").GetProperty("relative").GetDouble() > 0);
+    }
+
+    [Fact]
+    public async Task Without_emulation_the_first_screen_says_that_the_disks_were_faster()
+    {
+        CommandOutcome outcome = (await _folder.RunAsProcessAsync(["run", "live.yaml", "--live", .. SlowDisk])).Exits(0);
+
+        Assert.Contains("The disks were faster than the design's", outcome.OutputLines[1], StringComparison.Ordinal);
+    }
+
+    [Requires(typeof(EmulatedHardwareTests))]
+    public async Task Serial_work_gets_one_slowed_core_however_many_its_container_has()
+    {
+        using var run = CommandProcess.Start(_folder.Path,
+        [
+            "run", "live.yaml", "--live", "--emulate-hardware", "--slowdown", "4", "--set", "duration=2s",
+            "--set", "workload.mix=[{name: serial, share: 100%, cpu: 5ms}]", "--set", "node.applyParallelism=1",
+        ]);
+        (await run.EndAsync()).Exits(0);
+
+        // One core runs 200 such contracts in a second. A busy machine can only lower that.
+        Assert.InRange(4 * CommittedTps, 1, 220);
+        Assert.Empty(Directory.GetDirectories(CpuGroups, $"aurigraph-{run.Id}-*"));
+    }
+}
