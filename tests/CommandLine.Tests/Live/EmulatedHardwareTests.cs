@@ -87,7 +87,7 @@ public sealed class EmulatedHardwareTests : IDisposable
         (await run.EndAsync()).Exits(0);
 
         // One core runs 200 such contracts in a second. A busy machine can only lower that.
-        Assert.InRange(4 * CommittedTps, 1, 220);
+        Assert.InRange(4 * CommittedTps, 1, 210);
         Assert.Empty(Directory.GetDirectories(CpuGroups, $"aurigraph-{run.Id}-*"));
     }
 }

@@ -31,6 +31,7 @@ internal sealed class BuildProcess(ProgramCommand command, string name, LoadedSc
     private readonly RunFolder _nodes = new(Path.Combine(folder, "nodes"));
     private readonly string _results = Path.Combine(folder, "results");
 
+    /// <summary>Runs the scenario once, and waits for its end.</summary>
     /// <exception cref="BuildRunException">The run gave no result, or violated safety.</exception>
     /// <exception cref="OperationCanceledException">The run was cancelled.</exception>
     public BuildRun Measure(bool isOfThisBuild, CancellationToken cancellation)

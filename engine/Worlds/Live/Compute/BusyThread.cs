@@ -32,7 +32,8 @@ internal static partial class BusyThread
         }
     }
 
-    private static long UsedNs()
+    /// <summary>The CPU time that the calling thread has used, in nanoseconds.</summary>
+    public static long UsedNs()
     {
         Span<long> time = stackalloc long[2];
         return OperatingSystem.IsLinux() && ReadClock(ThreadCpuClock, time) == 0

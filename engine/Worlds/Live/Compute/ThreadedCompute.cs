@@ -27,6 +27,9 @@ public sealed class ThreadedCompute : IComputePort, IDisposable
         StartThreads(_parts, "compute");
     }
 
+    /// <summary>The execution of a batch lasts at least this multiple of its CPU time; at least 1.</summary>
+    public double ApplySlowdown { get; init; } = 1;
+
     /// <inheritdoc/>
     public void Run(in ComputeJob job, IActorRef replyTo, object completion)
     {
@@ -41,6 +44,9 @@ public sealed class ThreadedCompute : IComputePort, IDisposable
             replyTo.Tell(completion);
             return;
         }
+        // Other systems have no CPU clock for a thread, so its waits for the disk would be multiplied too.
+        if (job.Kind == ComputeKind.Apply && ApplySlowdown > 1 && OperatingSystem.IsLinux())
+            work = SlowedWork.Of(work, ApplySlowdown);
         int parts = Math.Min(job.PartsMax, _threads);
         var shared = new Job(work, parts, replyTo, completion);
         if (job.IsAdmission && Interlocked.Exchange(ref _hasAdmissionThreads, 1) == 0)

@@ -119,7 +119,7 @@ public sealed class NodeHost(NodeHostOptions options) : IAsyncDisposable
         if (experiment.Live.Services.Jaeger is { } jaeger)
             _opened.Add(new BackgroundWork(stop => WarnOfJaegerAsync(jaeger, nodes, stop)));
         int threads = Math.Min(Environment.ProcessorCount, containers.Sum(c => Math.Min(c.WholeCores, c.Threads)));
-        ThreadedCompute compute = _opened.Add(new ThreadedCompute(threads, BreakAll));
+        ThreadedCompute compute = _opened.Add(new ThreadedCompute(threads, BreakAll) { ApplySlowdown = experiment.Live.HardwareSlowdown });
         AccountKeys? keys = Keys(nodes);
         ClusterMembership membership = _opened.Add(new ClusterMembership(options, nodes, addresses, credentials));
         if (options.OwnsProcess)
