@@ -2,6 +2,7 @@ using System.Globalization;
 using System.Text.Json.Nodes;
 using Aurigraph.Checkers;
 using Aurigraph.Experiment;
+using Aurigraph.Measurement;
 using Aurigraph.Scenarios;
 
 namespace Aurigraph.CommandLine.Tests.Documentation;
@@ -50,7 +51,8 @@ public sealed class ReferenceTests
     [Fact]
     public void Every_warning_says_what_to_do() => new ReferencePage("docs/reference/warnings.md").Explains("Codes",
         TextSearch.All(Sources.Value,
-            """(Warning\(\s*|\.When\([^;]*?,\s+|(NoEffect|WarningCode|NotCaughtUp) = |\((?="faults\.))"(?<it>[a-z]+\.[a-z-]+)"[,;]"""));
+            """(Warning\(\s*|\.When\([^;]*?,\s+|(NoEffect|WarningCode|NotCaughtUp) = |\((?="faults\.))"(?<it>[a-z]+\.[a-z-]+)"[,;]""")
+            .Union(typeof(Warning).GetFields().Select(code => $"{code.GetValue(null)}"), StringComparer.Ordinal));
 
     [Fact]
     public void Advice_names_keys_that_exist()

@@ -10,6 +10,7 @@ using Aurigraph.Reports.Accuracy;
 using Aurigraph.Reports.Capacity;
 using Aurigraph.Reports.Checks;
 using Aurigraph.Reports.Comparison;
+using Aurigraph.Reports.Comparison.Builds;
 using Aurigraph.Reports.Comparison.Changes;
 using Aurigraph.Reports.Learning;
 using Aurigraph.Reports.Model;
@@ -44,6 +45,7 @@ internal sealed class SampleReports(string? software = null, string? failedCheck
     {
         [nameof(AccuracyReport)] = of => of.Accuracy(),
         [nameof(AttributionReport)] = of => of.Attribution(),
+        [nameof(BuildReport)] = of => of.Builds(),
         [nameof(CampaignReport)] = of =>
             CampaignReport.Of(new CampaignResult(40, 8, 120, new Coverage(), [], 2, "no load"), [], of.Caveats),
         [nameof(CapacityReport)] = of => CapacityReport.Of(of.Study(SampleStudies.Options)),
@@ -90,6 +92,15 @@ internal sealed class SampleReports(string? software = null, string? failedCheck
 
     private CapacityStudy Study(CapacityStudy study) =>
         study with { Scenarios = [.. study.Scenarios.Select(s => s with { Experiment = WithCosts(s.Experiment) })] };
+
+    private Report Builds()
+    {
+        BuildRun Run(bool isOfThisBuild, double cpuMs, double speed) =>
+            new(isOfThisBuild, Stored("run", Result with { Cpu = new CpuFigures(cpuMs) }), new MachineSpeed(speed, speed, speed, 0));
+
+        BuildRun[] runs = [Run(false, 0.2, 0.5), Run(true, 0.11, 1), Run(true, 0.138, 0.8), Run(false, 0.25, 0.4)];
+        return BuildReport.Of(new BuildComparison("old", runs, [ChangeRule.Parse("cpu.perTransactionMs rises 5%")]), Caveats, "builds.html");
+    }
 
     private Report Learned() => LearnedReport.Of(SampleNetwork.Short with { Software = software }, SampleNetwork.Files);
 

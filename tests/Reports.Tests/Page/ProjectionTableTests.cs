@@ -37,7 +37,8 @@ public sealed class ProjectionTableTests
 
         Assert.Contains("largest difference in disk: projected 20\u00a0ms", HtmlWriter.Of(ProjectionTable.Of(result)),
             StringComparison.Ordinal);
-        Assert.Equal("""[{"stage":"disk","projected":20,"low":10,"high":30,"measured":40,"errorPercent":-50}]""",
+        Assert.Equal("""[{"stage":"disk","projected":20,"low":10,"high":30,"measured":40,"errorPercent":-50,"""
+            + "\"atMeasuredSpeed\":null,\"errorAtMeasuredSpeedPercent\":null}]",
             summary["projectionStages"]!.ToJsonString());
         Assert.Equal("""{"pilot":true,"cpuFactor":1.25,"traceHash":"ab"}""", summary["projectionBasis"]!.ToJsonString());
     }

@@ -16,8 +16,8 @@ public class SummaryDocumentTests
         [
             "schema", "scenario", "seed", "mode", "version", "commit", "partial", "environment", "traceHash", "wall", "throughput",
             "finality", "intervals", "phases",
-            "batches", "consensus", "nodes", "containers", "storage", "health", "clientProtocol", "bottleneck", "standstills", "misfits",
-            "warnings", "safety", "thresholds",
+            "batches", "consensus", "nodes", "containers", "storage", "cpu", "health", "clientProtocol", "bottleneck", "standstills",
+            "misfits", "warnings", "safety", "thresholds",
         ];
 
         Assert.Equal(expected, Document.Select(field => field.Key));

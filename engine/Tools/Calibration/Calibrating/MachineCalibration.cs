@@ -92,7 +92,8 @@ public sealed record MachineCalibration(CalibrationResult Result, IReadOnlyList<
         };
     }
 
-    private static MachineCalibration Of(CalibrationResult timed, ReferenceCosts fit, SiblingEffect siblings, IReadOnlyList<string> disturbed)
+    private static MachineCalibration Of(
+        CalibrationResult timed, ReferenceCosts fit, SiblingEffect siblings, IReadOnlyList<string> disturbed)
     {
         CalibrationResult result = siblings.AddTo(Combined(timed, fit.Costs));
         double error = fit.Residuals.Average(residual => Math.Abs(residual.Share));

@@ -3,6 +3,7 @@ using Aurigraph.Live.Disks;
 using Aurigraph.Live.Time;
 using Aurigraph.Measurement;
 using Aurigraph.Testbed.Budgets;
+using Aurigraph.Testbed.Systems;
 using Aurigraph.Units;
 
 namespace Aurigraph.Testbed.Emulation;
@@ -85,7 +86,7 @@ internal sealed class HardwareEmulation : IAsyncDisposable
     {
         if (_experiment.Live.Slowdown > 1 && _budgets.Containers.Values.Any(group => group.Threads is null))
             yield return "Single threads are not slowed, because that needs cgroup v1. Only event loops are checked afterwards.";
-        if (_experiment.Storage.Engine == StateEngine.LevelDb || !File.Exists("/proc/self/io"))
+        if (_experiment.Storage.Engine == StateEngine.LevelDb || !SystemCalls.Current.CountsBytesOfThreads)
             yield return "Merges of the state store take no disk time, because only those of RocksDB on Linux can be counted.";
         if (_experiment.Workload.ClientHost is { } host)
             yield return $"The load driver takes none of the cores of host {host}, because it runs in the process of the command.";

@@ -1,4 +1,5 @@
 using System.Globalization;
+using Aurigraph.Testbed.Systems;
 
 namespace Aurigraph.Testbed.Emulation;
 
@@ -34,7 +35,7 @@ internal sealed record NodeThread(string Container, string Folder)
     public static HashSet<NodeThread> Of(IReadOnlyDictionary<int, string> processes) =>
     [
         .. from process in processes
-           from folder in UnlessEnded(() => Directory.GetDirectories(FormattableString.Invariant($"/proc/{process.Key}/task"))) ?? []
+           from folder in UnlessEnded(() => SystemCalls.Current.ThreadFolders(process.Key)) ?? []
            select new NodeThread(process.Value, folder),
     ];
 

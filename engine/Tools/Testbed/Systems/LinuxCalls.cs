@@ -33,6 +33,13 @@ internal sealed partial class LinuxCalls() : UnixCalls(stopSignal: 19, continueS
     public override int CurrentCore => Math.Max(0, GetCore());
 
     /// <inheritdoc/>
+    public override bool CountsBytesOfThreads => File.Exists("/proc/self/io");
+
+    /// <inheritdoc/>
+    public override string[] ThreadFolders(int processId) =>
+        Directory.GetDirectories(FormattableString.Invariant($"/proc/{processId}/task"));
+
+    /// <inheritdoc/>
     public override IReadOnlyList<int> AllowedCores()
     {
         byte[] mask = new byte[MaskBytes];

@@ -36,6 +36,13 @@ internal abstract class SystemCalls
     /// <summary>The cores that the calling thread may run on; empty if the system does not tell.</summary>
     public virtual IReadOnlyList<int> AllowedCores() => [];
 
+    /// <summary>Whether the system counts the bytes that each thread reads and writes.</summary>
+    public virtual bool CountsBytesOfThreads => false;
+
+    /// <summary>A folder with the counters of each thread of a process; none if the system has no such folders.</summary>
+    /// <exception cref="IOException">The process has ended.</exception>
+    public virtual string[] ThreadFolders(int processId) => [];
+
     /// <summary>Binds the calling thread to a core, and returns whether it is bound.</summary>
     public virtual bool BindToCore(int core) => false;
 
