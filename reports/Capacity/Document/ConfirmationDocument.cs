@@ -29,6 +29,7 @@ internal static class ConfirmationDocument
         ["machineSpeed"] = run.MachineSpeed,
         ["offeredTps"] = run.OfferedTps,
         ["committedTps"] = run.CommittedTps,
+        ["rejectedShare"] = run.RejectedShare,
         ["sustained"] = run.IsSustained,
         ["blindTps"] = run.BlindTps,
         ["projectedTps"] = run.ProjectedTps,

@@ -1,5 +1,6 @@
 using Aurigraph.Capacity.Study;
 using Aurigraph.Experiment;
+using Aurigraph.Measurement;
 using Aurigraph.Reports.Capacity.Wording;
 using Aurigraph.Reports.Model;
 using Aurigraph.Reports.Text;
@@ -14,6 +15,9 @@ internal static class ConfirmationWords
     /// <summary>About this long after its start, RocksDB first merges its files under a full load.</summary>
     private const double FirstMergeSeconds = 10;
 
+    /// <summary>Half of the room that the steady load leaves below the knee.</summary>
+    private const double NotableSpeedLoss = (1 - LiveConfirmation.SteadyShare) / 2;
+
     /// <summary>The projected and the live figure of each scenario; empty for a study without live runs.</summary>
     public static IEnumerable<Fact> Of(StudyView view) => view.Scenarios.Where(s => s.Capacity.Confirmation is not null)
         .SelectMany(s => Of(s.Capacity.Confirmation!, s.Capacity.Experiment, s.Label));
@@ -23,7 +27,7 @@ internal static class ConfirmationWords
         string outcome = confirmation.Confirms ? "confirmed" : "unconfirmed";
         if (confirmation.Overload is not { } run)
             return [new Fact(outcome, $"{label}: {confirmation.Obstacle}")];
-        string[] sentences = [Overload(run, design), confirmation.Obstacle ?? Steady(confirmation.Steady!), .. Limits(run, design)];
+        string[] sentences = [Overload(run, design), confirmation.Obstacle ?? Steady(confirmation.Steady!, run), .. Limits(run, design)];
         return [new Fact("projected", Projected(run, label)), new Fact(outcome, string.Join(' ', sentences))];
     }
 
@@ -45,13 +49,19 @@ internal static class ConfirmationWords
             + $"The projection is {NumberFormat.Percent(Math.Abs(run.Error))} too {(run.Error > 0 ? "high" : "low")}.";
     }
 
-    private static string Steady(ConfirmingRun run)
+    private static string Steady(ConfirmingRun run, ConfirmingRun overload)
     {
         string load = $"{LoadWords.About(run.OfferedTps)} TPS, which is {NumberFormat.Percent(LiveConfirmation.SteadyShare)} of the "
             + "highest load with these cores";
-        return run.IsSustained ? $"The nodes sustained {load}."
-            : $"The nodes did not sustain {load}: they committed {LoadWords.About(run.CommittedTps)}, for "
-                + $"{LoadWords.About(run.ProjectedTps)} projected at the machine’s speed in that run.";
+        if (run.IsSustained)
+            return $"The nodes sustained {load}.";
+        string failure = run.RejectedShare > LoadShares.RefusedMax ? $"rejected {NumberFormat.Percent(run.RejectedShare)}"
+            : $"committed {NumberFormat.Percent(run.CommittedTps / run.OfferedTps)}";
+        // The load was chosen for the speed that the machine had during the overload.
+        double lostSpeed = 1 - (run.MachineSpeed / overload.MachineSpeed);
+        string slowed = lostSpeed >= NotableSpeedLoss && run.Bottleneck.Resource is "cpu"
+            ? $" The machine had become {NumberFormat.Percent(lostSpeed)} slower by then, so try again." : "";
+        return $"The nodes did not sustain {load}: they {failure} of it.{slowed}";
     }
 
     private static IEnumerable<string> Limits(ConfirmingRun run, ExperimentDefinition design)

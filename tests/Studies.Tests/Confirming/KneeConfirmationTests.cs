@@ -49,6 +49,18 @@ public sealed class KneeConfirmationTests : ILedgerWorlds
     }
 
     [Fact]
+    public void A_load_that_was_not_sustained_is_explained_by_its_rejections_and_by_a_machine_that_slowed_down()
+    {
+        _projected = _measured = _measured with { Resource = "cpu" };
+        LiveConfirmation runs = Confirm();
+        runs = runs with { Steady = runs.Steady! with { IsSustained = false, RejectedShare = 0.12, MachineSpeed = 0.8 } };
+
+        string text = ConfirmationWords.Of(runs, Reading.Experiment!, "Option B").Single(fact => fact.Name is "unconfirmed").Text;
+
+        Assert.Contains("they rejected 12 % of it. The machine had become 20 % slower", text, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public void A_void_run_is_repeated_once_more_slowly_and_gives_no_figure()
     {
         _warnings = [new(Warning.Void, "The machine was the limit.")];

@@ -47,6 +47,9 @@ public sealed record ConfirmingRun
     /// <summary>What the real nodes committed; above 0.</summary>
     public required double CommittedTps { get; init; }
 
+    /// <summary>The share of the submitted transactions that they rejected, from 0 to 1.</summary>
+    public double RejectedShare { get; init; }
+
     /// <summary>Whether they kept up with the load.</summary>
     public required bool IsSustained { get; init; }
 

@@ -100,6 +100,7 @@ public sealed class KneeConfirmation(ILedgerWorlds worlds, Func<double> machineS
             MachineSpeed = speed,
             OfferedTps = load.Tps,
             CommittedTps = live.Throughput.CommittedTps * load.Slowdown,
+            RejectedShare = (double)live.Throughput.Rejected / Math.Max(1, live.Throughput.Submitted),
             IsSustained = load.IsSustained(live.Throughput),
             BlindTps = blind.Throughput.CommittedTps,
             ProjectedTps = projected.Throughput.CommittedTps,
