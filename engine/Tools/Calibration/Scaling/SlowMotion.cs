@@ -12,7 +12,7 @@ namespace Aurigraph.Calibration.Scaling;
 public static class SlowMotion
 {
     /// <summary>Guess: the kernel, the emulation and cold caches add this much to the work of the nodes.</summary>
-    private const double Overhead = 1.25;
+    private const double Overhead = 1.5;
 
     /// <summary>The model of demand needs some load; this is as good as none.</summary>
     private const double TpsMin = 1e-3;

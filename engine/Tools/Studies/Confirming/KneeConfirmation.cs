@@ -52,7 +52,9 @@ public sealed class KneeConfirmation(ILedgerWorlds worlds, Func<double> machineS
         ExperimentDefinition design = scenario.Experiment;
         double speed = machineSpeed();
         var load = new ConfirmingLoad(design, OverloadShare * KneeAt(design, knee, speed), Slowdown: 1);
-        load = load with { Slowdown = SlowMotion.Factor(SlowMotion.AtSpeed(load.Simulated, speed), Environment.ProcessorCount) };
+        // A shared machine can be much slower under load than while idle. A cost table states its speed under load.
+        double slowest = Math.Min(speed, design.Costs.MachineSpeed ?? speed);
+        load = load with { Slowdown = SlowMotion.Factor(SlowMotion.AtSpeed(load.Simulated, slowest), Environment.ProcessorCount) };
         string pace = load.Slowdown > 1 ? Invariant($"{load.Slowdown} times slower") : "at full speed";
         say($"{design.Name}: {NumberFormat.Plural(design.Deployment.AllNodes.Count(), "real node")} run twice, {pace}. "
             + $"Their loads take {NumberFormat.Span(2 * load.RealTime.Seconds)}.");
