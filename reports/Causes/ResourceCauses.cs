@@ -137,7 +137,8 @@ internal sealed class ResourceCauses(Evidence run)
     public Diagnosis Cores(string finding, Container[] here, bool isHost)
     {
         Container[] peers = run.Peers(here), admitting = [.. run.Deployment.Containers.Where(c => c.Role == Scenario.Workload.SubmitTo)];
-        double checks = run.Result.Throughput.OfferedTps * Scenario.Costs.VerifySignatureNs / 1e9;
+        double coreSlowdown = run.Result.EmulatesHardware ? Scenario.Live.Slowdown : 1;
+        double checks = run.Result.Throughput.OfferedTps * coreSlowdown * Scenario.Costs.VerifySignatureNs / 1e9;
         double cores = run.Deployment.CoresOf(admitting);
         int nodes = here.Sum(c => c.Nodes.Count);
         string why = here.Any(admitting.Contains) && checks > SignatureShareMin * cores
