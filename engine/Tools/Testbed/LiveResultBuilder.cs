@@ -160,7 +160,7 @@ internal sealed partial class LiveResultBuilder(
         };
     }
 
-    /// <summary>The share of a container's cores that some of its nodes used, without the idle work that was refunded to them.</summary>
+    /// <summary>The share of a container's cores that some of its nodes used, without the work that was refunded to them.</summary>
     private double CpuUse(UsageSample[] used, double seconds, Container container)
     {
         double refund = (facts.Emulation?.Refunds.GetValueOrDefault(container.Id) ?? 0) * used.Length / container.Nodes.Count;

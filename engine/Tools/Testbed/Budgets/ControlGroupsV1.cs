@@ -16,7 +16,7 @@ internal sealed class ControlGroupsV1(string root) : IControlGroups
         GroupFile.Write(cpu, "cpu.cfs_period_us", GroupFile.PeriodMicroseconds);
         GroupFile.Write(cpu, "cpu.cfs_quota_us", GroupFile.Quota(cores));
         if (held is null || memory is not { } limit)
-            return new Group(cpu, null);
+            return new Group(cpu, null, Hierarchy("cpu"));
         try
         {
             Directory.CreateDirectory(held);
@@ -29,14 +29,14 @@ internal sealed class ControlGroupsV1(string root) : IControlGroups
             Directory.Delete(cpu);
             throw;
         }
-        return new Group(cpu, held);
+        return new Group(cpu, held, Hierarchy("cpu"));
     }
 
     /// <summary>Where a hierarchy is not mounted, a group would be a plain folder that limits nothing.</summary>
     private string Hierarchy(string controller) => Directory.Exists(Path.Combine(root, controller))
         ? Path.Combine(root, controller) : throw new IOException($"no control groups are mounted for `{controller}`");
 
-    private sealed class Group(string cpu, string? memory) : IControlGroup
+    private sealed class Group(string cpu, string? memory, string cpuRoot) : IControlGroup
     {
         public IEnumerable<string> Folders => memory is null ? [cpu] : [cpu, memory];
 
@@ -44,7 +44,7 @@ internal sealed class ControlGroupsV1(string root) : IControlGroups
 
         public long? MemoryKills => memory is null ? null : GroupFile.Counted(memory, "memory.oom_control", "oom_kill");
 
-        public ThreadGroups Threads { get; } = new(cpu);
+        public ThreadGroups Threads { get; } = new(cpu, cpuRoot);
 
         public void SetCores(double cores) => GroupFile.Write(cpu, "cpu.cfs_quota_us", GroupFile.Quota(cores));
 

@@ -4,7 +4,8 @@ namespace Aurigraph.Testbed.Budgets;
 
 /// <summary>Gives single threads a CPU quota of their own, within a control group of version 1. Not thread-safe.</summary>
 /// <param name="outer">The folder of that group.</param>
-internal sealed class ThreadGroups(string outer)
+/// <param name="root">The folder of its hierarchy.</param>
+internal sealed class ThreadGroups(string outer, string root)
 {
     private const string Members = "tasks";
     private const string Quota = "cpu.cfs_quota_us";
@@ -32,6 +33,9 @@ internal sealed class ThreadGroups(string outer)
 
     /// <summary>Takes a thread out of the quota of the thread that started it.</summary>
     public void Exempt(int thread) => Move(thread, outer);
+
+    /// <summary>Takes a thread out of all quotas, including those of its container and its host.</summary>
+    public void Release(int thread) => Move(thread, root);
 
     /// <summary>Removes the quota of a thread that has ended, if it had one.</summary>
     public void Forget(int thread)

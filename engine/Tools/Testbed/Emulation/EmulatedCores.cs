@@ -21,8 +21,12 @@ internal sealed class EmulatedCores(ExperimentDefinition experiment, ContainerBu
     private readonly Dictionary<string, double> _refunds = new(StringComparer.Ordinal);
     private readonly Dictionary<string, ThreadGroups> _threads = new(StringComparer.Ordinal);
 
-    /// <summary>The cores that each container gets for its idle work, beyond its budget.</summary>
-    public IReadOnlyDictionary<string, double> Refunds => _refunds;
+    /// <summary>The work of the compilers that no quota counts.</summary>
+    public CompilerTime Compilers { get; } = new();
+
+    /// <summary>The cores that each container got beyond its budget, for its idle work and its compilers.</summary>
+    public IReadOnlyDictionary<string, double> Refunds => _deployment.Containers
+        .ToDictionary(c => c.Id, c => _refunds.GetValueOrDefault(c.Id) + Compilers.CoresOf(c.Id), StringComparer.Ordinal);
 
     /// <summary>The budget of a host, in cores of this machine.</summary>
     public static double BudgetOf(ExperimentDefinition experiment, Host host) =>
@@ -67,6 +71,13 @@ internal sealed class EmulatedCores(ExperimentDefinition experiment, ContainerBu
     /// <summary>Slows a new thread if it is a worker. A garbage collection runs on the thread that caused it, and so slows too.</summary>
     public void OnStarted(NodeThread thread)
     {
+        // Slow motion covers only the first seconds of a process. Compiling ends after those, so it must not lower a steady rate.
+        if (thread.IsCompiler && !experiment.StartsCold && budgets.Containers.GetValueOrDefault(thread.Container)?.Threads is { } own)
+        {
+            own.Release(thread.Id);
+            Compilers.Add(thread);
+            return;
+        }
         if (!_threads.TryGetValue(thread.Container, out ThreadGroups? groups))
             return;
         if (thread.IsWorker)

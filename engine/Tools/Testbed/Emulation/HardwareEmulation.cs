@@ -46,6 +46,9 @@ internal sealed class HardwareEmulation : IAsyncDisposable
         _following = FollowAsync();
     }
 
+    /// <summary>Takes note of when the load starts, by the monotonic clock.</summary>
+    public void OnLoad(VirtualTime start) => _cores.Compilers.Begin(new(start + _experiment.Warmup, start + _experiment.LoadTime));
+
     /// <summary>Lifts the budgets. It may be called again.</summary>
     public async ValueTask DisposeAsync()
     {
@@ -79,15 +82,19 @@ internal sealed class HardwareEmulation : IAsyncDisposable
         }
         _threads = running;
         VirtualTime now = MonotonicClock.Instance.Now;
+        _cores.Compilers.Count(now);
         Array.ForEach(_merges, merges => merges.Step(now));
     }
 
     private IEnumerable<string> Unenforced()
     {
         if (_experiment.Live.Slowdown > 1 && _budgets.Containers.Values.Any(group => group.Threads is null))
-            yield return "Single threads are not slowed, because that needs cgroup v1. Only event loops are checked afterwards.";
+        {
+            yield return "Single threads are not slowed, because that needs cgroup v1. Only event loops are checked afterwards. "
+                + "The .NET compiler also counts against the quotas, which can lower the result by a fifth.";
+        }
         if (_experiment.Storage.Engine == StateEngine.LevelDb || !SystemCalls.Current.CountsBytesOfThreads)
-            yield return "Merges of the state store take no disk time, because only those of RocksDB on Linux can be counted.";
+            yield return "Merges of the state store take no disk time, because they can be counted only for RocksDB on Linux.";
         if (_experiment.Workload.ClientHost is { } host)
             yield return $"The load driver takes none of the cores of host {host}, because it runs in the process of the command.";
         if (_experiment.Deployment.OnMemoryLimit != MemoryLimitAction.Kill)

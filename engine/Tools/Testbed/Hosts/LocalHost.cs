@@ -171,6 +171,7 @@ public sealed class LocalHost : IRunHost
     public void StartLoad(VirtualTime start)
     {
         _speed = new SpeedSampler(start, _experiment.LoadTime);
+        _hardware?.OnLoad(start);
         _driver?.Start(start);
     }
 
