@@ -72,7 +72,7 @@ public static class NodeVariables
 
     /// <summary>How far the young generation may grow while many bodies survive it. In a smaller one, they would move to the old
     /// generation, whose growth costs a page fault for every 4 KB.</summary>
-    private static long GrownYoungBytes(Container container) =>
+    internal static long GrownYoungBytes(Container container) =>
         Math.Clamp(container.Memory.Bytes / GrownGenerationsPerLimit / container.Processes, YoungBytes(container), YoungBytesMax);
 
     private static IEnumerable<KeyValuePair<string, string>> WithYoung(string size, string limit) =>

@@ -32,6 +32,9 @@ public readonly record struct FootprintParts
     /// has the garbage of a larger young generation.</summary>
     public double CopyBytes { get; init; }
 
+    /// <summary>Bytes by which the young generation has grown because waiting transactions survived its collections.</summary>
+    public double YoungGrowthBytes { get; init; }
+
     /// <summary>Bytes in the block cache, or of the balances if they are in memory, and of the outcomes that nodes keep.</summary>
     public double StateBytes { get; init; }
 
@@ -46,5 +49,5 @@ public readonly record struct FootprintParts
     public double HeapBytes(NodeCosts costs) => (LogEntries * costs.Of(NodeCost.MemoryPerLogEntry))
         + (QueuedTransactions * costs.Of(NodeCost.MemoryPerQueuedTransaction)) + (Statuses * costs.Of(NodeCost.MemoryPerStatus))
         + (BodyGarbage * costs.Of(NodeCost.MemoryBodyGarbage)) + (LedgerGarbage * costs.Of(NodeCost.MemoryLedgerGarbage))
-        + (BodyRate / 1e6 * costs.Of(NodeCost.MemoryPerBodyRate));
+        + (BodyRate / 1e6 * costs.Of(NodeCost.MemoryPerBodyRate)) + YoungGrowthBytes;
 }

@@ -29,13 +29,17 @@ public sealed class ProcessFootprint
     /// <summary>A log is compacted when it has a quarter more entries than it retains.</summary>
     private const double LogOverhang = 1.25;
 
+    /// <summary>The runtime sizes the young generation at no less than this multiple of what survived its last collection
+    /// (dotnet/runtime, <c>static_data_table</c> in gc.cpp).</summary>
+    private const double YoungPerSurvivor = 9;
+
     private readonly ExperimentDefinition _experiment;
     private readonly StoreModel _store;
     private readonly double _transactionBytes;
     private readonly double _peers;
 
-    /// <summary>What its young generation has beyond that of the processes whose size was measured.</summary>
-    private readonly double _youngBytes;
+    /// <summary>The range of its young generation. The measured size of a process includes the smallest of all.</summary>
+    private readonly (double Least, double Most) _youngBytes;
     private readonly bool _getsBodies;
     private readonly bool _keepsAccounts;
 
@@ -51,6 +55,7 @@ public sealed class ProcessFootprint
     private double _recentTransactions;
     private double _promotedBytes;
     private (double Recent, double Highest) _bodyRate;
+    private double _mempoolBytesMax;
     private double _bufferedBytes;
     private double _flushedBytes;
 
@@ -64,7 +69,7 @@ public sealed class ProcessFootprint
         Budget = ProcessBudget.Of(experiment, ProcessBudget.ProcessesOf(container).First());
         _transactionBytes = experiment.TransactionBytes;
         _peers = PeersOf(experiment, container);
-        _youngBytes = NodeVariables.YoungBytes(container) - NodeCosts.CollectionBytes;
+        _youngBytes = (NodeVariables.YoungBytes(container), NodeVariables.GrownYoungBytes(container));
         _keepsAccounts = container.Role != NodeRole.Slim;
         if (container.Role == experiment.Workload.SubmitTo)
             _admittedShare = experiment.Workload.ToLeader ? 1 : 1.0 / experiment.Deployment.Nodes(container.Role).Count();
@@ -88,7 +93,7 @@ public sealed class ProcessFootprint
         if (nodes == 0)
         {
             (_transactions, _recentTransactions, _promotedBytes, _bufferedBytes, _flushedBytes) = (0, 0, 0, 0, 0);
-            _bodyRate = default;
+            (_bodyRate, _mempoolBytesMax) = (default, 0);
             return default;
         }
         _transactions += load.Transactions;
@@ -107,7 +112,9 @@ public sealed class ProcessFootprint
             BodyGarbage = nodes * Filled(_promotedBytes / BodyGarbageBytes),
             BodyRate = nodes * HighestBodyRate(bodies * (1 + (OriginCopies * _admittedShare)), load.Seconds),
             LedgerGarbage = _keepsAccounts ? Filled(nodes * _transactions / LedgerGarbageTransactions) : 0,
-            CopyBytes = ((queued + statuses) * _transactionBytes) + (CheckpointCopies * checkpoint * nodes) + _youngBytes,
+            CopyBytes = ((queued + statuses) * _transactionBytes) + (CheckpointCopies * checkpoint * nodes)
+                + (_youngBytes.Least - NodeCosts.CollectionBytes),
+            YoungGrowthBytes = YoungGrowth(load.MempoolBytes),
             StateBytes = StateBytes(nodes) + (nodes * Math.Min(_transactions, Budget.KeptOutcomes) * OutcomeMemory.StoredBytes),
             BufferBytes = nodes * buffered,
         };
@@ -159,6 +166,13 @@ public sealed class ProcessFootprint
         double recent = (_bodyRate.Recent * Math.Max(0, 1 - (seconds / BodyRateSeconds))) + (bytes / Math.Max(seconds, BodyRateSeconds));
         _bodyRate = (recent, Math.Max(recent, _bodyRate.Highest));
         return _bodyRate.Highest;
+    }
+
+    /// <summary>Transactions that wait in a mempool survive collections. The heap keeps the size that they once caused.</summary>
+    private double YoungGrowth(double mempoolBytes)
+    {
+        _mempoolBytesMax = Math.Max(_mempoolBytesMax, mempoolBytes);
+        return Math.Clamp(YoungPerSurvivor * _mempoolBytesMax, _youngBytes.Least, _youngBytes.Most) - _youngBytes.Least;
     }
 
     private double Statuses(in ProcessLoad load)

@@ -51,8 +51,10 @@ internal sealed class MemoryModel
         });
         double wantedHeap = parts.HeapBytes(_heapCosts), heapLimit = _fresh.Budget.HeapForLoad.Bytes;
         double heapShare = wantedHeap > heapLimit ? heapLimit / wantedHeap : 1;
-        var counts = new CostCounts(Probes.Select(p => (p.Cost, parts.IdleBytes(p.Alone) + (heapShare * parts.HeapBytes(p.Alone)))));
-        return new HeldMemory(counts.Times(processes), processes * (parts.StateBytes + parts.BufferBytes + parts.CopyBytes));
+        FootprintParts priced = parts with { YoungGrowthBytes = 0 };
+        var counts = new CostCounts(Probes.Select(p => (p.Cost, priced.IdleBytes(p.Alone) + (heapShare * priced.HeapBytes(p.Alone)))));
+        double known = parts.StateBytes + parts.BufferBytes + parts.CopyBytes + (heapShare * parts.YoungGrowthBytes);
+        return new HeldMemory(counts.Times(processes), processes * known);
     }
 }
 
