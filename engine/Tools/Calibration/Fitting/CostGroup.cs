@@ -15,9 +15,21 @@ internal abstract record CostGroup(IReadOnlyList<Observation> Observations)
     /// <summary>For runs that were designed to separate the costs. The observations decide, and may find that a cost is 0.</summary>
     internal sealed record Normal(IReadOnlyList<NormalPrior> Priors, IReadOnlyList<Observation> Observations) : CostGroup(Observations)
     {
+        /// <summary>The costs that even those runs cannot separate. A tie applies only if both of its costs are paid.</summary>
+        public IReadOnlyList<CostTie> Ties { get; init; } = [];
+
         /// <inheritdoc/>
-        public override IReadOnlyList<CostEstimate> Solve() =>
-            Priors.Where(prior => IsPaid(prior.Cost)).ToArray() is [_, ..] paid ? NonNegativeFit.Solve(paid, Observations).Costs : [];
+        public override IReadOnlyList<CostEstimate> Solve()
+        {
+            CostKey[] paid = [.. Priors.Select(prior => prior.Cost).Where(IsPaid)];
+            if (paid.Length == 0)
+                return [];
+            CostTie[] ties = [.. Ties.Where(tie => paid.Contains(tie.Cost) && paid.Contains(tie.Leader))];
+            NormalPrior[] free = [.. Priors.Where(prior => paid.Contains(prior.Cost) && ties.All(tie => tie.Cost != prior.Cost))];
+            Observation[] folded = [.. Observations.Select(o => o with { Counts = ties.Aggregate(o.Counts, (c, tie) => tie.Fold(c)) })];
+            IReadOnlyList<CostEstimate> solved = NonNegativeFit.Solve(free, folded).Costs;
+            return [.. solved, .. ties.Select(tie => tie.From(solved.Single(estimate => estimate.Cost == tie.Leader)))];
+        }
     }
 
     /// <summary>For whatever load a network happened to have. The priors carry much of the fit, and no cost drops to 0.</summary>

@@ -19,6 +19,21 @@ internal static class ReferencePriors
     private static readonly (CostKey Cost, double Times)[] Beatable =
         [(CostKey.StoreMissCpu, 0.5), (CostKey.StoreMergePerByte, 0.5), (CostKey.MessagePerByte, 20)];
 
+    /// <summary>CPU times of nodes that the networks pay in nearly the same proportions, so that noise would decide how their sum is
+    /// divided. Each ratio is a round figure within the range of five fits without ties, all on one kind of processor.</summary>
+    public static IReadOnlyList<CostTie> Ties { get; } =
+    [
+        new(NodeCost.WakeUp, 0.5, CostKey.MessageConstant),
+        new(NodeCost.BatchConstant, 1.1, CostKey.MessageConstant),
+        new(NodeCost.EntryConstant, 0.85, CostKey.MessageConstant),
+        new(CostKey.BatchPerTransaction, 0.5, CostKey.ApplyPerTransaction),
+        new(CostKey.MessagePerByte, 0.2, NodeCost.WritePerByte),
+        new(NodeCost.FlushPerByte, 0.4, CostKey.StoreMergePerByte),
+        new(NodeCost.ColdHandOver, 1.6, NodeCost.ColdWakeUp),
+        new(NodeCost.IdlePerNode, 0.2, NodeCost.IdlePerProcess),
+        new(NodeCost.UncompiledPerRequest, 4, NodeCost.UncompiledPerMessage),
+    ];
+
     /// <summary>CPU times of the load driver, in nanoseconds.</summary>
     public static IReadOnlyList<NormalPrior> Driver { get; } = PaidBy(CostPayer.LoadDriver);
 

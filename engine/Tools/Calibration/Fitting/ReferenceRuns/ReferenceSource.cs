@@ -39,7 +39,7 @@ internal sealed class ReferenceSource(IReadOnlyList<ReferenceRun> live, CostTabl
     /// <inheritdoc/>
     public IEnumerable<CostGroup> Observe(IReadOnlyList<CountedRun> runs) =>
     [
-        new CostGroup.Normal(_nodes, CpuOfNodes(runs)),
+        new CostGroup.Normal(_nodes, CpuOfNodes(runs)) { Ties = ReferencePriors.Ties },
         new CostGroup.Normal(ReferencePriors.Driver, [.. Pairs(runs).Select(CpuOfDriver)]),
         // A hypervisor that finds an idle core takes nothing that the machine could see.
         new CostGroup.Normal(ReferencePriors.Host, [.. Pairs(runs).Where(pair => pair.IsOverloaded).Select(pair => pair.Host)]),
