@@ -39,6 +39,8 @@ internal sealed class LiveErrors(AccuracyResult result)
         {
             if (_corrected.Count > 0)
                 yield return $"Mean errors at the measured speed, as recorded: {string.Join(", ", _corrected.Select(Brief))}.";
+            foreach (IGrouping<string, PredictedRow> limit in Overloads.GroupBy(r => r.Row.Limit!, StringComparer.Ordinal))
+                yield return $"Mean error of throughput that is limited by {limit.Key}: {BothErrors([.. limit])}.";
             yield return Coverage("The shipped 90 % intervals", _metrics.Select(Shipped), "this program has none for these metrics");
             yield return Coverage("Leave-one-out intervals of this validation set", _metrics.Select(m => m.LeavingOneOut()),
                 $"a metric needs {ErrorFactors.RatiosMin + 1} rows");
@@ -55,6 +57,9 @@ internal sealed class LiveErrors(AccuracyResult result)
         }
     }
 
+    private IEnumerable<PredictedRow> Overloads => result.Rows.Where(r => r.Row is { Limit: not null, Use: RowUse.HeldOut }
+        && string.Equals(r.Row.Metric, LedgerMetric.Throughput.Path, StringComparison.Ordinal));
+
     public JsonArray Json() => [.. _metrics.Select(m => new JsonObject
     {
         ["metric"] = m.Metric.Path,
@@ -68,6 +73,14 @@ internal sealed class LiveErrors(AccuracyResult result)
         ["shipped"] = Json(Shipped(m)),
         ["leaveOneOut"] = Json(m.LeavingOneOut()),
     })];
+
+    private static string BothErrors(PredictedRow[] rows)
+    {
+        static string Mean(IEnumerable<PredictedRow> some) => AccuracyWords.Plain(some.Average(r => Math.Abs(r.Error)));
+        string blind = $"{Mean(rows)} in {NumberFormat.Plural(rows.Length, "design")}";
+        return rows.All(r => r.Row.Corrected is null) ? blind
+            : $"{blind}, and {Mean(rows.Select(r => new PredictedRow(r.Row, r.Row.Corrected)))} at the measured speed";
+    }
 
     private static string Brief(MetricError error) =>
         $"{error.Metric.Key} {AccuracyWords.Plain(error.MeanAbsolute)} ({error.Errors.Count})";

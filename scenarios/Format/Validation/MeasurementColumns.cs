@@ -19,6 +19,7 @@ internal static class MeasurementColumns
     public const string Corrected = "corrected";
     public const string Busiest = "busiest";
     public const string Protocol = "protocol";
+    public const string Limit = "limit";
 
     /// <summary>Required columns.</summary>
     public static readonly IReadOnlyList<string> Required = [Row, Scenario, Metric, Measured, Unit, Use, Source];
@@ -29,5 +30,5 @@ internal static class MeasurementColumns
     /// <summary>All columns, in their usual order.</summary>
     public static readonly IReadOnlyList<string> All =
         [Row, Scenario, Set, Metric, Measured, Unit, Use, ReadingError, Source, Note, Projected, Repeated, Work, Busiest, Protocol,
-            Corrected];
+            Corrected, Limit];
 }

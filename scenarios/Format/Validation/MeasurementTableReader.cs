@@ -117,6 +117,7 @@ internal sealed class MeasurementTableReader
             WorkShare = work,
             Busiest = busiest,
             Protocol = Optional(MeasurementColumns.Protocol) is { Length: > 0 } protocol ? protocol : null,
+            Limit = Optional(MeasurementColumns.Limit) is { Length: > 0 } limit ? limit : null,
             Use = use,
             ReadingError = readingError,
             Source = source.Text,

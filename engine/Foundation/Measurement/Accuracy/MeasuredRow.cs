@@ -45,6 +45,9 @@ public sealed record MeasuredRow
     /// <summary>How the clients submitted; null if it is not stated.</summary>
     public string? Protocol { get; init; }
 
+    /// <summary>What was meant to limit an overloaded design, such as "cores"; null if it is not stated.</summary>
+    public string? Limit { get; init; }
+
     /// <summary>The rows that its error is averaged with: those of its table, and for drawn designs only those of its metric.</summary>
     public string Series => IsDrawn ? $"{Table}:{Metric}" : Table;
 

@@ -4,7 +4,7 @@ using Aurigraph.Units;
 namespace Aurigraph.Studies.Accuracy;
 
 /// <summary>Draws the designs of a ledger. Each choice is dealt from a shuffled deck of its values, so a few designs cover every range,
-/// and a design does not depend on how many follow. Designs with an overload have decks of their own.</summary>
+/// and a design does not depend on how many follow. Each kind of design has decks of its own.</summary>
 public sealed class DesignDraw
 {
     /// <summary>The highest share of its highest rate that a design without an overload is offered.</summary>
@@ -14,9 +14,8 @@ public sealed class DesignDraw
     private const double OverloadShare = 2;
     private const int Strata = 6;
 
-    // In each round, the designs with an overload follow the others.
-    private const int Carried = 3;
-    private const int Overloaded = 2;
+    /// <summary>Each round has a lightly loaded design, a busy one, an overloaded device and overloaded cores.</summary>
+    private const int Kinds = 4;
 
     /// <summary>More validators always share a process, so that a design fits a small machine.</summary>
     private const int ValidatorProcessesMax = 5;
@@ -31,12 +30,15 @@ public sealed class DesignDraw
     /// <param name="number">Its place in the ledger, from 1.</param>
     public static DrawnDesign Of(ulong seed, int number)
     {
-        (int round, int place) = Math.DivRem(number - 1, Carried + Overloaded);
-        bool isOverloaded = place >= Carried;
-        int turn = isOverloaded ? (round * Overloaded) + place - Carried : (round * Carried) + place;
-        DesignDraw draw = new(new SeededGenerator(seed).Derive(isOverloaded ? "overloaded designs" : "designs"), turn);
-        DrawnDesign design = draw.Design(number, isOverloaded);
-        return isOverloaded && !design.Protocol.Polls() && draw.Deal("speed", [true, false, false]) ? Fastest(design) : design;
+        (int round, int place) = Math.DivRem(number - 1, Kinds);
+        DesignDraw draw = new(new SeededGenerator(seed).Derive("designs", place), round);
+        return place switch
+        {
+            0 => draw.Design(number, isOverloaded: false),
+            1 => draw.Busy(draw.Design(number, isOverloaded: false)),
+            2 => draw.WithSlowDevice(draw.Design(number, isOverloaded: true)),
+            _ => draw.WithFullCores(draw.Design(number, isOverloaded: true)),
+        };
     }
 
     /// <summary>Like <see cref="Of"/>, with a mix of transfers, contracts and documents. Every second design has an overload.</summary>
@@ -49,7 +51,44 @@ public sealed class DesignDraw
 
     /// <summary>The highest rates need all of these at once, which separate decks would hardly ever deal.</summary>
     private static DrawnDesign Fastest(DrawnDesign design) =>
-        design with { IsSigned = false, IsOnDisk = false, HasWholeCheckpoints = true, Accounts = 1_000_000, BusinessCores = null };
+        design with { IsSigned = false, IsOnDisk = false, HasWholeCheckpoints = true, Accounts = 1_000_000 };
+
+    /// <summary>Leaves the machine's cores room to spare, so that they do not become the limit first.</summary>
+    private static DrawnDesign Frugal(DrawnDesign design) => design with
+    {
+        Protocol = design.Protocol is ClientProtocol.Driver or ClientProtocol.Http ? ClientProtocol.Driver : ClientProtocol.GrpcBatch,
+        BatchDelayMs = design.BatchDelayMs + 20,
+        IsSigned = false,
+        IsOnDisk = false,
+        HasWholeCheckpoints = false,
+        Accounts = 30_000,
+    };
+
+    /// <summary>The driver could not sign enough with ML-DSA.</summary>
+    private DrawnDesign Busy(DrawnDesign design) => design with { Use = LogUniform("use", 0.63, 0.82), IsPostQuantum = false };
+
+    private DrawnDesign WithSlowDevice(DrawnDesign design)
+    {
+        DrawnDesign frugal = Frugal(design) with { Limit = Deal("limit", [DrawnLimit.DiskReads, DrawnLimit.DiskWrites, DrawnLimit.Nic]) };
+        return frugal.Limit switch
+        {
+            DrawnLimit.DiskReads => frugal with { Budget = LogUniform("reads", 500, 2_000), IsOnDisk = true, Accounts = 500_000 },
+            DrawnLimit.DiskWrites => frugal with { Budget = LogUniform("writes", 3, 8), TransactionBytes = 600 },
+            _ => frugal with { Budget = LogUniform("nic", 10, 40) },
+        };
+    }
+
+    private DrawnDesign WithFullCores(DrawnDesign drawn)
+    {
+        DrawnLimit[] limits = [.. Enumerable.Repeat(DrawnLimit.Machine, 4), DrawnLimit.Quota, DrawnLimit.Thread];
+        DrawnDesign design = drawn with { Limit = Deal("limit", limits) };
+        return design.Limit switch
+        {
+            DrawnLimit.Quota => design with { Budget = LogUniform("cores", 0.4, 0.7), IsSigned = true },
+            DrawnLimit.Thread => Frugal(design) with { IsSigned = true },
+            _ => !design.Protocol.Polls() && Deal("speed", [true, false, false]) ? Fastest(design) : design,
+        };
+    }
 
     private DrawnDesign Design(int number, bool isOverloaded)
     {
@@ -72,7 +111,8 @@ public sealed class DesignDraw
             IsPostQuantum = !isOverloaded && Deal("scheme", [true, false, false]),
             Protocol = Deal("protocol", Enum.GetValues<ClientProtocol>()),
             IsThroughLeader = Deal("dissemination", [true, false]),
-            BusinessCores = Deal<double?>("quota", [null, null, null, null, 0.7]),
+            Limit = Deal("quota", [false, false, false, false, true]) ? DrawnLimit.Quota : DrawnLimit.Machine,
+            Budget = 0.7,
             IsOnDisk = isOnDisk,
             HasWholeCheckpoints = isWhole,
             Accounts = isWhole ? Deal("many accounts", [1_000_000, 2_000_000]) : Deal("accounts", [30_000, 100_000, 300_000]),

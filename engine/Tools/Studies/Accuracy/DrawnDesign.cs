@@ -45,8 +45,11 @@ public sealed record DrawnDesign
     /// <summary>Whether balances in memory are written as whole checkpoints, with ordered nonces.</summary>
     public bool HasWholeCheckpoints { get; init; }
 
-    /// <summary>The CPU quota of the business nodes, in cores; null for all of the machine.</summary>
-    public double? BusinessCores { get; init; }
+    /// <summary>The resource that is meant to limit it.</summary>
+    public DrawnLimit Limit { get; init; }
+
+    /// <summary>The size of that resource, in the unit that <see cref="DrawnLimit"/> names; unused if it names none.</summary>
+    public double Budget { get; init; }
 
     /// <summary>Whether the state is on disk; otherwise it is in memory.</summary>
     public required bool IsOnDisk { get; init; }
@@ -66,6 +69,9 @@ public sealed record DrawnDesign
     /// <summary>Its load as a share of its projected highest rate; above 1 for an overload.</summary>
     public required double LoadShare { get; init; }
 
+    /// <summary>The projected use of the busiest resource that decides its load instead, from 0 to 1; null for none.</summary>
+    public double? Use { get; init; }
+
     /// <summary>The items of <c>workload.mix</c> in YAML; none for plain transfers.</summary>
     public IReadOnlyList<string> Mix { get; init; } = [];
 
@@ -78,56 +84,11 @@ public sealed record DrawnDesign
     /// <summary>Whether it is offered more than it can commit.</summary>
     public bool IsOverloaded => LoadShare > 1;
 
-    /// <summary>On full cores the compiler gets only its share, and the web server has much to compile. The highest throughput is that
-    /// of compiled code.</summary>
-    private int WarmupSeconds => (IsOverloaded, Protocol.Polls()) switch
-    {
-        (true, true) => 18,
-        (true, false) => 14,
-        _ => 10,
-    };
-
-    /// <summary>The rate of an overload swings for seconds at a time, with compactions and with the speed of the machine.</summary>
-    private int WindowSeconds => IsOverloaded ? 18 : 8;
+    /// <summary>Whether an emulated disk or NIC is meant to limit it.</summary>
+    public bool HasSlowDevice => Limit is DrawnLimit.DiskReads or DrawnLimit.DiskWrites or DrawnLimit.Nic;
 
     /// <summary>The text of its scenario file.</summary>
     /// <param name="machine">The machine that runs it.</param>
     /// <param name="tps">Offered transactions per second.</param>
-    public string Yaml(LedgerMachine machine, long tps)
-    {
-        string Containers(string role, int count, int nodes, double? cores = null) => nodes == 0 ? "" : Invariant(
-            $"\n    - {{ role: {role}, count: {count}, nodes: {nodes}, cores: {cores ?? machine.Cores}, ")
-            + $"memory: {(HasWholeCheckpoints && nodes > 5 ? "2GB" : "1GB")}, host: here, cpuLimit: quota }}";
-        string containers = (SharesProcess ? Containers("validator", 1, Validators) : Containers("validator", Validators, 1))
-            + Containers("business", 1, Business, BusinessCores) + Containers("slim", 1, Slim);
-        string whole = HasWholeCheckpoints ? ", checkpointInterval: 4s, nonces: ordered" : "";
-        string scheme = IsPostQuantum ? "ml-dsa-44" : "ed25519";
-        string latency = LatencyMs == 0 ? "10us" : Invariant($"{LatencyMs}ms");
-        string mix = Mix.Count == 0 ? ""
-            : $"\n  mix:{string.Concat(Mix.Select(kind => $"\n    - {kind}"))}\nnode: {{ applyParallelism: {Threads} }}";
-        return Invariant($$"""
-            schema: aurigraph.sim/1
-            name: {{Name}}
-            seed: {{Number}}
-            warmup: {{WarmupSeconds}}s
-            duration: {{WindowSeconds}}s
-            drain: 3s
-            deployment:
-              hosts: [ { id: here, cores: {{machine.Cores}}, memory: {{machine.MemoryBytes / 1_000_000}}MB } ]
-              containers:{{containers}}
-            network: { nic: 25Gbps, default: { latency: {{latency}} }, local: { latency: {{latency}}, bandwidth: 25Gbps } }
-            consensus: { electionTimeout: 2s, heartbeat: {{HeartbeatMs}}ms, dissemination: {{(IsThroughLeader ? "leader" : "parallel")}} }
-            batching: { maxDelay: {{BatchDelayMs}}ms }
-            storage: { state: {{(IsOnDisk ? "disk" : "memory")}}, cache: {{CacheMb}}MB, writeBuffer: {{WriteBufferMb}}MB{{whole}} }
-            crypto: { scheme: {{(IsSigned ? scheme : "none")}} }
-            costs: {{LedgerFolder.CostsName}}
-            runtime: { start: cold }
-            workload:
-              client: { host: here, protocol: {{Protocol.Name()}} }
-              transactionSize: {{TransactionBytes}}B
-              accounts: { count: {{Accounts}} }
-              stages: [ { rate: {{tps}}/s, for: rest } ]{{mix}}
-            {{(LatencyMs == 0 ? "" : "live: { emulateNetwork: true }\n")}}
-            """).ReplaceLineEndings("\n");
-    }
+    public string Yaml(LedgerMachine machine, long tps) => new DrawnScenario(this, machine).Text(tps);
 }

@@ -17,11 +17,11 @@ public static class LedgerTables
     /// <summary>The table of live runs.</summary>
     public static string Live(IEnumerable<MeasuredRow> rows) => Csv.Text(
         ["row", "scenario", "metric", "projected", "measured", "repeated", "unit", "use", "source", "note", "work", "busiest", "protocol",
-            "corrected"],
+            "corrected", "limit"],
         rows.Select(r => new object?[]
         {
             r.Id, r.Scenario, r.Metric, r.Projected, r.Measured, r.Repeated, r.Unit.Length > 0 ? r.Unit : "ratio",
-            ErrorRecordFile.Word(r.Use), r.Source, r.Note, r.WorkShare, r.Busiest, r.Protocol, r.Corrected,
+            ErrorRecordFile.Word(r.Use), r.Source, r.Note, r.WorkShare, r.Busiest, r.Protocol, r.Corrected, r.Limit,
         }), decimals: 6);
 
     /// <summary>The recorded errors of each table, in percent.</summary>

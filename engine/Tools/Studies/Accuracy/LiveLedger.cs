@@ -5,7 +5,6 @@ using Aurigraph.Measurement;
 using Aurigraph.Measurement.Accuracy;
 using Aurigraph.Reports.Thresholds;
 using Aurigraph.Runs;
-using Aurigraph.Scenarios.Validation;
 using Aurigraph.Testbed.Sessions;
 using Aurigraph.Units;
 
@@ -19,18 +18,6 @@ namespace Aurigraph.Studies.Accuracy;
 /// <param name="say">Receives a line for each design and each failure.</param>
 public sealed class LiveLedger(LedgerFolder folder, LedgerMachine machine, ILedgerWorlds worlds, Action<string> say)
 {
-    /// <summary>Gives 160 samples of finality in the window.</summary>
-    private const long TpsMin = 20;
-
-    /// <summary>A design gets an overload only if the driver can offer this multiple of its projected highest rate.</summary>
-    private const double OverloadMin = 1.25;
-
-    /// <summary>The first simulation for the highest rate: long enough for an election, and with compiled code as in the window.</summary>
-    private static readonly string[] Short = ["warmup=6s", "duration=2s", "drain=1s", "runtime.start=warm"];
-
-    /// <summary>An overloaded store first fills its write buffers, and then stalls for seconds at a time.</summary>
-    private static readonly string[] Steady = ["warmup=10s", "duration=10s", "drain=1s", "runtime.start=warm"];
-
     private readonly List<MeasuredRow> _rows = [];
     private readonly List<string> _failures = [];
 
@@ -49,7 +36,7 @@ public sealed class LiveLedger(LedgerFolder folder, LedgerMachine machine, ILedg
         string stage = drawn.Name;
         try
         {
-            (DrawnDesign design, long tps) = Loaded(drawn);
+            (DrawnDesign design, long tps) = new DrawnLoad(machine, Project).Of(drawn);
             (LoadedScenario scenario, RunResult projected, RunResult measured) = Compare(design, tps);
             LedgerMetric[] metrics = design.IsOverloaded ? [LedgerMetric.CpuPerTransaction, LedgerMetric.Memory, LedgerMetric.Throughput]
                 : [LedgerMetric.P50, LedgerMetric.P95, LedgerMetric.CpuPerTransaction, LedgerMetric.Memory];
@@ -82,9 +69,6 @@ public sealed class LiveLedger(LedgerFolder folder, LedgerMachine machine, ILedg
         }
     }
 
-    /// <summary>A run that carries what it is offered shows no limit.</summary>
-    private static bool IsCarried(RunResult result) => result.Throughput.CommittedTps >= LoadShares.Carried * result.Throughput.OfferedTps;
-
     private static bool IsDisturbed(RunResult result) => result.Warnings.Any(w => w.Code == ForeignLoad.WarningCode);
 
     private static RunResult Safe(RunResult result) => result.Safety.Violations is [var violation, ..]
@@ -96,17 +80,6 @@ public sealed class LiveLedger(LedgerFolder folder, LedgerMachine machine, ILedg
     private static double Measured(RunResult result, LedgerMetric metric) =>
         Figure(result, metric) ?? throw new PredictionException($"the live run measured no {metric.Words}");
 
-    /// <summary>Chooses the rate of a design from simulations alone. If the driver cannot overload it, it gets signatures, and if that
-    /// does not help, the highest ordinary load.</summary>
-    private (DrawnDesign Design, long Tps) Loaded(DrawnDesign design)
-    {
-        long most = machine.DriverTpsMax(design);
-        double highest = Highest(design, most);
-        if (design.IsOverloaded && highest * OverloadMin > most)
-            return Loaded(design.IsSigned ? design with { LoadShare = DesignDraw.ShareMax } : design with { IsSigned = true });
-        return (design, Math.Clamp((long)(highest * design.LoadShare), TpsMin, most));
-    }
-
     /// <summary>Runs live, and once more if others disturbed the run. Its error has no part in that choice.</summary>
     private RunResult Measure(LoadedScenario scenario)
     {
@@ -117,24 +90,10 @@ public sealed class LiveLedger(LedgerFolder folder, LedgerMachine machine, ILedg
         return Safe(worlds.Measure(scenario));
     }
 
-    /// <summary>Making and rejecting far too much takes CPU time from the nodes. So a rate far below the offered one is only a start, and
-    /// is doubled until it is an overload.</summary>
-    private double Highest(DrawnDesign design, long most)
-    {
-        double highest = Project(design, most, Short).Throughput.CommittedTps;
-        for (bool mayBeHigher = true; mayBeHigher && highest * 4 < most;)
-        {
-            RunResult doubled = Project(design, (long)Math.Max(TpsMin, highest * 2), Steady);
-            mayBeHigher = IsCarried(doubled) && doubled.Throughput.CommittedTps > highest;
-            highest = doubled.Throughput.CommittedTps;
-        }
-        return highest;
-    }
-
     /// <summary>Null if the cost table or the run has no speed.</summary>
     private RunResult? AtSpeedOf(RunResult measured, LoadedScenario scenario) =>
-        SpeedChange.Between(scenario.Experiment.Costs.MachineSpeed, measured.MachineSpeed?.Relative) is { } change
-            ? Safe(worlds.Project(scenario with { Experiment = change.On(scenario.Experiment) })) : null;
+        SpeedReplay.On(scenario.Experiment, measured.MachineSpeed) is { } replayed
+            ? Safe(worlds.Project(scenario with { Experiment = replayed })) : null;
 
     private RunResult Project(DrawnDesign design, long tps, string[] times) =>
         Safe(worlds.Project(folder.Put(design.Name, design.Yaml(machine, tps), times)));
@@ -146,14 +105,16 @@ public sealed class LiveLedger(LedgerFolder folder, LedgerMachine machine, ILedg
         LoadedScenario scenario = folder.Put(design.Name, design.Yaml(machine, tps));
         RunResult projected = Safe(worlds.Project(scenario));
         RunResult measured = Measure(scenario);
+        if (measured.Warnings.FirstOrDefault(warning => warning.Code is Warning.Void) is { } invalid)
+            throw new PredictionException($"the live run is void. {invalid.Text}");
         long most = machine.DriverTpsMax(design);
-        return design.IsOverloaded && IsCarried(measured) && tps < most ? Compare(design, Math.Min(most, tps * 2))
+        return design.IsOverloaded && DrawnLoad.IsCarried(measured) && tps < most ? Compare(design, Math.Min(most, tps * 2))
             : (scenario, projected, measured);
     }
 
     private MeasuredRow Row(DrawnDesign design, LedgerMetric metric, RunResult projected, RunResult measured)
     {
-        bool saysNothing = metric == LedgerMetric.Throughput && IsCarried(measured);
+        bool saysNothing = metric == LedgerMetric.Throughput && DrawnLoad.IsCarried(measured);
         return new MeasuredRow
         {
             Table = LedgerTables.LiveName,
@@ -169,6 +130,7 @@ public sealed class LiveLedger(LedgerFolder folder, LedgerMachine machine, ILedg
             Use = saysNothing ? RowUse.Compared : RowUse.HeldOut,
             Source = machine.Source,
             Protocol = design.Protocol.Name(),
+            Limit = design.IsOverloaded ? (design.HasSlowDevice ? "a disk or NIC" : "cores") : null,
             Note = ((saysNothing ? "all that the driver can offer was committed" : design.IsOverloaded ? "overload" : "")
                 + (IsDisturbed(measured) ? " (the machine was busy)" : "")).TrimStart(),
         };
