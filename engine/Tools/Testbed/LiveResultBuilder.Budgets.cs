@@ -28,7 +28,7 @@ internal sealed partial class LiveResultBuilder
 
     private VoidRun Validity(RunResult result, LocalHost host, EmulationFacts emulation)
     {
-        // The traffic of a container includes what does not pass its NIC, so only cores can prove that a budget was exceeded.
+        // The traffic of a container includes what stays within its host, so only cores can prove that a budget was exceeded.
         Bottleneck busiest = BottleneckRule.Hardware([], result.Containers).Concat(Loops()).Concat(EmulatedHosts(result.Containers))
             .Select(use => use.Resource is "cpu" ? use : use with { Utilisation = Math.Min(1, use.Utilisation) })
             .MaxBy(use => use.Utilisation)!;

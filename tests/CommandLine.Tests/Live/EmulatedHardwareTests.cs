@@ -76,6 +76,17 @@ public sealed class EmulatedHardwareTests : IDisposable
         Assert.Contains("The disks were faster than the design's", outcome.OutputLines[1], StringComparison.Ordinal);
     }
 
+    [Fact]
+    public async Task What_the_nodes_of_a_container_send_each_other_does_not_pass_its_NIC()
+    {
+        string[] run = ["run", "live.yaml", "--live", "--set", "deployment.containers[0].nodes=3", "--set", "duration=2s"];
+
+        (await _folder.RunAsProcessAsync(run)).Exits(0);
+
+        Assert.True(CommittedTps > 0);
+        Assert.All(Summary.GetProperty("nodes").EnumerateArray(), node => Assert.Equal(0, node.GetProperty("egressBytes").GetInt64()));
+    }
+
     [Requires(typeof(EmulatedHardwareTests))]
     public async Task Serial_work_gets_one_slowed_core_however_many_its_container_has()
     {

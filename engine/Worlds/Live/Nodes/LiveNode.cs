@@ -243,7 +243,7 @@ internal sealed partial class LiveNode : IAsyncDisposable
         // Start the node before the endpoints, which take long to start: a cluster that was killed as a whole commits again meanwhile.
         system.ActorOf(entry.Props, "node");
         _entry = entry;
-        var counters = new NodeCounters(meter, peers, memory, network, storage, _shared.Membership.View, Id, new(_faults?.Disk));
+        var counters = new NodeCounters(meter, peers, memory, network, storage, _shared.Membership.View, Id, new(_faults?.Disk), container);
         if (journal is not null)
             _opened.OnClose(_shared.Usage!.Add(Id, journal, counters, loop));
         SingleSubmissions? submissions =

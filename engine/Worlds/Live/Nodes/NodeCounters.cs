@@ -1,3 +1,4 @@
+using Aurigraph.Experiment;
 using Aurigraph.Live.Disks;
 using Aurigraph.Live.Membership;
 using Aurigraph.Live.Memory;
@@ -14,7 +15,7 @@ namespace Aurigraph.Live.Nodes;
 /// <summary>Combines the counters of a node's parts.</summary>
 internal sealed class NodeCounters(
     NodeMeter meter, PeerProtocols peers, CountedMemory memory, SocketNetwork network, NodeStorage storage, MembershipView membership,
-    NodeId node, DiskBusyTime disk)
+    NodeId node, DiskBusyTime disk, Container container)
 {
     /// <summary>Reads all measurements for the endpoints.</summary>
     public NodeReading Read()
@@ -44,12 +45,13 @@ internal sealed class NodeCounters(
     public UsageSample Sample()
     {
         NetworkCounts counts = network.Counts;
+        LaneCounts[] outside = [.. counts.Lanes.Where(lane => !container.Nodes.Contains(lane.Peer))];
         return new UsageSample
         {
             CpuNanoseconds = 0,
             ResidentBytes = 0,
-            SentBytes = counts.Lanes.Sum(l => l.SentBytes),
-            ReceivedBytes = counts.Lanes.Sum(l => l.ReceivedBytes),
+            SentBytes = outside.Sum(l => l.SentBytes),
+            ReceivedBytes = outside.Sum(l => l.ReceivedBytes),
             WrittenBytes = storage.Counters.BytesWritten,
             DiskBusyNanoseconds = disk.Read(storage.Counters.BusyNanoseconds),
             Memory = Held(counts),

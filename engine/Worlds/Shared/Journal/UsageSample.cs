@@ -9,10 +9,10 @@ public sealed record UsageSample
     /// <summary>Its share of the memory that its process holds, in bytes.</summary>
     public required long ResidentBytes { get; init; }
 
-    /// <summary>Bytes sent to other nodes.</summary>
+    /// <summary>Bytes sent to the nodes of other containers.</summary>
     public required long SentBytes { get; init; }
 
-    /// <summary>Bytes received from other nodes.</summary>
+    /// <summary>Bytes received from them.</summary>
     public required long ReceivedBytes { get; init; }
 
     /// <summary>Bytes written by the log and the stores.</summary>
