@@ -89,7 +89,6 @@ internal sealed class ContainerSizes(DesignSpace space, Shortage shortage)
         ExperimentDefinition whole = design.Experiment;
         var kinds = whole.Deployment.Containers.ToDictionary(c => c.Id, KindOf, StringComparer.Ordinal);
         Dictionary<(NodeRole, int), double> ofKind = [];
-        double threads = Math.Min(whole.ApplyParallelism, ContractThreads(whole));
         double[] ofHost = new double[design.Hosts.Count];
         double running = whole.Pauses is { } pauses ? pauses.Every.Mean.Seconds / (pauses.Every.Mean + pauses.Length.Mean).Seconds : 1;
         foreach (Layout layout in space.Conditions(whole).SelectMany(e => Layout.LeaderKinds(e).Select(leader => new Layout(e, leader))))
@@ -104,6 +103,8 @@ internal sealed class ContainerSizes(DesignSpace space, Shortage shortage)
                 double lost = container is { Processes: 1, Host: null, HasQuota: false } ? Math.Min(0.95, demand.Paused[c]) : 0;
                 double cores = (demand.Cores(c, withFollowing: true) - (lost * container.Cores)) / Math.Max(0.05, running - lost);
                 cores = Math.Max(cores, atLoad[c] / space.Rules.UtilisationMax);
+                // Contracts run only between pauses, and a design that lacks one thread for them gains nothing from other parts.
+                double threads = Math.Min(whole.ApplyParallelism, ContractThreads(whole, Math.Max(0.05, running - demand.Paused[c])));
                 cores = Math.Max(cores, container.Role == NodeRole.Slim ? 0 : threads);
                 ofKind[kinds[container.Id]] = Math.Max(ofKind.GetValueOrDefault(kinds[container.Id]), cores);
             }
@@ -113,8 +114,8 @@ internal sealed class ContainerSizes(DesignSpace space, Shortage shortage)
         return (container => ofKind[KindOf(container)], ofHost);
     }
 
-    private double ContractThreads(ExperimentDefinition design) =>
-        design.Workload.Mix is null ? 0 : Math.Min(ContractThreadsMax, ExecutionModel.Of(design).ThreadsFor(_tps));
+    private double ContractThreads(ExperimentDefinition design, double runningShare = 1) =>
+        design.Workload.Mix is null ? 0 : Math.Min(ContractThreadsMax, ExecutionModel.Of(design).ThreadsFor(_tps / runningShare));
 
     /// <summary>Machines are hardly sold with less than 2 GB for each core, so an order of parts has that.</summary>
     private double Sold(Container container) =>
