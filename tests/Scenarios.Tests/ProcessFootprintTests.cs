@@ -39,6 +39,19 @@ public sealed class ProcessFootprintTests
         Assert.Equal(0, process.Advance(idle).BodyRate);
     }
 
+    [Theory]
+    [InlineData(0.5e6, 0)]
+    [InlineData(2e6, 18e6 - NodeCosts.CollectionBytes)]
+    [InlineData(16e6, 64e6 - NodeCosts.CollectionBytes)]
+    public void Waiting_transactions_grow_the_young_generation_up_to_its_limit_and_it_stays_that_large(double waiting, double growth)
+    {
+        ProcessFootprint process = Of(NodeRole.Business);
+
+        process.Advance(Load(seconds: 1, Tps) with { MempoolBytes = waiting });
+
+        Assert.Equal(growth, process.Advance(Load(seconds: 1, tps: 0)).YoungGrowthBytes);
+    }
+
     private static ProcessFootprint Of(NodeRole role) => new(Million, Million.Deployment.Containers.First(c => c.Role == role));
 
     private static ProcessLoad Load(double seconds, double tps) => new(seconds, 1, tps * seconds, tps * seconds / 1_000);

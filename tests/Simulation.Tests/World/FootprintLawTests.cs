@@ -37,12 +37,13 @@ public sealed class FootprintLawTests
     }
 
     [Fact]
-    public void Each_queued_transaction_adds_a_copy_and_its_objects()
+    public void Each_queued_transaction_adds_a_copy_and_its_objects_and_grows_the_young_generation()
     {
         RunResult result = Run(
             "memoryPerQueuedTransaction: 1KB, applyPerTransaction: 1ms", 50_000, NoStore + "\nmempool: { maxTransactions: 20K }");
 
-        Given.Within(0.02, 20_000 * (250 + 250 + 1_000), Business(result).MemoryPeak - Business(result).Memory.Bodies - 50e6);
+        double young = (9 * ((20_000 * 250) + Business(result).Memory.Bodies)) - (8 << 20);
+        Given.Within(0.02, (20_000 * (250 + 250 + 1_000)) + young, Business(result).MemoryPeak - Business(result).Memory.Bodies - 50e6);
     }
 
     [Theory]

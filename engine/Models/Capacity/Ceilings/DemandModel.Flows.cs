@@ -174,7 +174,7 @@ internal sealed partial class DemandModel
         var store = StoreDemand.Of(model, checkpoint);
         double applied = _containers[container].Nodes.Count * demand.Tps;
         demand.Background[disk] += applied * store.WrittenBytes;
-        demand.Durable[disk] += applied * store.LoggedBytes;
+        demand.Durable[disk] += applied * (store.LoggedBytes + (model.RecentBytes / checkpoint));
         demand.Checkpoints[disk] += model.HasStore ? applied / checkpoint : 0;
         demand.Reads[disk] += applied * store.MergedBytes;
         double blocks = applied * store.Blocks;

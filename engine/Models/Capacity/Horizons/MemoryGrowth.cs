@@ -18,6 +18,7 @@ internal sealed class MemoryGrowth
     private readonly ProcessFootprint? _fresh;
     private readonly double _inFlight;
     private readonly double _mempool;
+    private readonly double _bodies;
 
     /// <summary>Takes what a container had in flight from a run.</summary>
     /// <param name="experiment">The experiment.</param>
@@ -32,6 +33,7 @@ internal sealed class MemoryGrowth
         (_experiment, Container, _pace, _stored, _fresh) = (experiment, container, pace, stored, fresh);
         _inFlight = rows.Select(m => m.Mempool + m.Bodies + m.Network).DefaultIfEmpty(0).Max();
         _mempool = rows.Select(m => m.Mempool).DefaultIfEmpty(0).Max();
+        _bodies = rows.Select(m => m.Bodies).DefaultIfEmpty(0).Max();
     }
 
     /// <summary>The container.</summary>
@@ -88,6 +90,7 @@ internal sealed class MemoryGrowth
         {
             LogEntries = Entries(seconds) / processes,
             MempoolBytes = _mempool / processes,
+            BodyBytes = _bodies / processes,
         };
         return fresh.Copy().Advance(load);
     }

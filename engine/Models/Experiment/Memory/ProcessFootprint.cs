@@ -55,7 +55,7 @@ public sealed class ProcessFootprint
     private double _recentTransactions;
     private double _promotedBytes;
     private (double Recent, double Highest) _bodyRate;
-    private double _mempoolBytesMax;
+    private double _waitingBytesMax;
     private double _bufferedBytes;
     private double _flushedBytes;
 
@@ -69,7 +69,8 @@ public sealed class ProcessFootprint
         Budget = ProcessBudget.Of(experiment, ProcessBudget.ProcessesOf(container).First());
         _transactionBytes = experiment.TransactionBytes;
         _peers = PeersOf(experiment, container);
-        _youngBytes = (NodeVariables.YoungBytes(container), NodeVariables.GrownYoungBytes(container));
+        long young = NodeVariables.YoungBytes(container);
+        _youngBytes = (young, experiment.Costs.Software is null ? NodeVariables.GrownYoungBytes(container) : young);
         _keepsAccounts = container.Role != NodeRole.Slim;
         if (container.Role == experiment.Workload.SubmitTo)
             _admittedShare = experiment.Workload.ToLeader ? 1 : 1.0 / experiment.Deployment.Nodes(container.Role).Count();
@@ -93,7 +94,7 @@ public sealed class ProcessFootprint
         if (nodes == 0)
         {
             (_transactions, _recentTransactions, _promotedBytes, _bufferedBytes, _flushedBytes) = (0, 0, 0, 0, 0);
-            (_bodyRate, _mempoolBytesMax) = (default, 0);
+            (_bodyRate, _waitingBytesMax) = (default, 0);
             return default;
         }
         _transactions += load.Transactions;
@@ -114,7 +115,7 @@ public sealed class ProcessFootprint
             LedgerGarbage = _keepsAccounts ? Filled(nodes * _transactions / LedgerGarbageTransactions) : 0,
             CopyBytes = ((queued + statuses) * _transactionBytes) + (CheckpointCopies * checkpoint * nodes)
                 + (_youngBytes.Least - NodeCosts.CollectionBytes),
-            YoungGrowthBytes = YoungGrowth(load.MempoolBytes),
+            YoungGrowthBytes = YoungGrowth(load.MempoolBytes + load.BodyBytes),
             StateBytes = StateBytes(nodes) + (nodes * Math.Min(_transactions, Budget.KeptOutcomes) * OutcomeMemory.StoredBytes),
             BufferBytes = nodes * buffered,
         };
@@ -168,11 +169,11 @@ public sealed class ProcessFootprint
         return _bodyRate.Highest;
     }
 
-    /// <summary>Transactions that wait in a mempool survive collections. The heap keeps the size that they once caused.</summary>
-    private double YoungGrowth(double mempoolBytes)
+    /// <summary>Transactions that wait in a mempool or a batch survive collections. The heap then keeps its size.</summary>
+    private double YoungGrowth(double waitingBytes)
     {
-        _mempoolBytesMax = Math.Max(_mempoolBytesMax, mempoolBytes);
-        return Math.Clamp(YoungPerSurvivor * _mempoolBytesMax, _youngBytes.Least, _youngBytes.Most) - _youngBytes.Least;
+        _waitingBytesMax = Math.Max(_waitingBytesMax, waitingBytes);
+        return Math.Clamp(YoungPerSurvivor * _waitingBytesMax, _youngBytes.Least, _youngBytes.Most) - _youngBytes.Least;
     }
 
     private double Statuses(in ProcessLoad load)

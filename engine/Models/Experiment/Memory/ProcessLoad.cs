@@ -13,6 +13,9 @@ public readonly record struct ProcessLoad(double Seconds, int Nodes, double Tran
     /// <summary>Bytes in the mempools of all its nodes.</summary>
     public double MempoolBytes { get; init; }
 
+    /// <summary>Bytes of the bodies of batches that all its nodes hold.</summary>
+    public double BodyBytes { get; init; }
+
     /// <summary>Whether flushes wait for compaction, so that full write buffers stay in memory.</summary>
     public bool FlushesWait { get; init; }
 }

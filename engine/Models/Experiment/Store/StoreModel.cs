@@ -32,6 +32,9 @@ public sealed record StoreModel
     /// it.</summary>
     public const int CachedLookupsMax = 16;
 
+    /// <summary>The size of the transfers that a ledger with arbitrary nonces remembers, once it has executed that many.</summary>
+    private const int RecentTransfersBytes = 8_192 * 32;
+
     /// <summary>How many lookups of a batch justify another thread.</summary>
     private const int LookupsPerThread = 64;
 
@@ -76,6 +79,10 @@ public sealed record StoreModel
 
     /// <summary>Bytes written to the store's own log per byte of state.</summary>
     public double LoggedPerByte { get; init; }
+
+    /// <summary>Bytes that each checkpoint adds to that log beside its balances: the recent transfers, by which the ledger recognises
+    /// repetitions. A flush keeps only their last copy.</summary>
+    public long RecentBytes { get; init; }
 
     /// <summary>Bytes flushed per byte of state, after compression.</summary>
     public required double FlushedPerByte { get; init; }
@@ -279,6 +286,8 @@ public sealed record StoreModel
                 : looksUp ? experiment.StateBytesPerTransaction.Bytes
                 : Math.Max(1, costs.StoreReadsPerTransaction * written) * BlockBytes,
             LoggedPerByte = stores ? 1 : 0,
+            RecentBytes = executes && costs is { Node.IsStated: true, Software: null } && storage.Nonces != NonceRule.Ordered
+                ? RecentTransfersBytes : 0,
             FlushedPerByte = flushed,
             MergedPerByte = merged,
             MergeCpuPerByteNs = merged / compression * costs.StoreMergePerByteNs,

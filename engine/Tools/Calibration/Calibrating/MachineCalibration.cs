@@ -112,7 +112,7 @@ public sealed record MachineCalibration(CalibrationResult Result, IReadOnlyList<
         const string Again = "The costs are inaccurate; measure again when the machine is idle.";
         List<string> warnings = [];
         if (timed.Rounds < CalibrationResult.RoundsTarget)
-            warnings.Add($"The machine was busy, so only {timed.Rounds} rounds were measured instead of at least "
+            warnings.Add($"The machine was slow or busy, so only {timed.Rounds} rounds were measured instead of at least "
                 + $"{CalibrationResult.RoundsTarget}. {Again}");
         if (disturbed.Count > 0)
             warnings.Add($"Other programs or virtual machines took CPU time while these networks ran: "

@@ -39,7 +39,8 @@ internal sealed class MemoryModel
     /// <param name="tps">Final transactions per second of the network.</param>
     /// <param name="batchesPerSecond">Its batches per second.</param>
     /// <param name="mempoolBytes">Bytes in the mempools of the container.</param>
-    public HeldMemory Pass(double seconds, double tps, double batchesPerSecond, double mempoolBytes = 0)
+    /// <param name="bodyBytes">Bytes of the bodies that it holds.</param>
+    public HeldMemory Pass(double seconds, double tps, double batchesPerSecond, double mempoolBytes = 0, double bodyBytes = 0)
     {
         int processes = _container.Processes, nodes = _container.Nodes.Count / processes;
         if (_container.Role == NodeRole.Validator)
@@ -48,6 +49,7 @@ internal sealed class MemoryModel
         {
             LogEntries = _logEntries,
             MempoolBytes = mempoolBytes / processes,
+            BodyBytes = bodyBytes / processes,
         });
         double wantedHeap = parts.HeapBytes(_heapCosts), heapLimit = _fresh.Budget.HeapForLoad.Bytes;
         double heapShare = wantedHeap > heapLimit ? heapLimit / wantedHeap : 1;

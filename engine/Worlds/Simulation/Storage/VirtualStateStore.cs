@@ -31,6 +31,7 @@ internal sealed class VirtualStateStore : IStateStore
     private LedgerState? _durable;
     private double _accountsRead;
     private double _flushed;
+    private double _transactions;
 
     // Bytes of incoming snapshots that were written since the last one was restored.
     private long _staged;
@@ -90,6 +91,9 @@ internal sealed class VirtualStateStore : IStateStore
     /// <summary>When the latest whole checkpoints were being written.</summary>
     public IEnumerable<(VirtualTime Start, VirtualTime End)> WholeWrites => _wholeWrites.Select(write => (write.Start, write.End));
 
+    /// <summary>A young ledger has fewer transfers to remember.</summary>
+    private long RecentBytes => (long)(_shape.Model.RecentBytes * Math.Min(1, _transactions / RecentTransfers.Capacity));
+
     /// <inheritdoc cref="Compaction.TakeLeastDebt"/>
     public long TakeLeastDebt() => _compaction.TakeLeastDebt();
 
@@ -121,6 +125,7 @@ internal sealed class VirtualStateStore : IStateStore
     public void WriteCheckpoint(LedgerState? state, long bytes, IKernelEvent durable)
     {
         StoreModel model = _shape.Model;
+        _transactions += bytes / _bytesPerTransaction;
         if (model.Whole is { } whole)
         {
             var write = new WholeWrite(this, whole.Bytes, new CheckpointCompletion(this, state, 0, durable));
@@ -247,7 +252,7 @@ internal sealed class VirtualStateStore : IStateStore
             if (piece > 0)
                 store._disk.WriteLarge(store._onDisk, piece, this, Written);
             else
-                store._disk.Write(store._onDisk, SwitchBytes, kept);
+                store._disk.Write(store._onDisk, SwitchBytes + store.RecentBytes, kept);
         }
     }
 
@@ -285,7 +290,7 @@ internal sealed class VirtualStateStore : IStateStore
         public void Fire(long argument)
         {
             StoreModel model = store._shape.Model;
-            store._disk.Write(store._onDisk, (long)Math.Round(bytes * model.LoggedPerByte), kept);
+            store._disk.Write(store._onDisk, (long)Math.Round(bytes * model.LoggedPerByte) + store.RecentBytes, kept);
             store._disk.WriteBehind(store._onDisk, (long)Math.Round(bytes * model.FlushedPerByte));
         }
     }

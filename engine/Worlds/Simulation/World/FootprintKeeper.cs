@@ -77,6 +77,7 @@ internal sealed class FootprintKeeper : IKernelEvent
             Nodes = up,
             LogEntries = (double)log / (WireFormat.EntryHeader + WireFormat.Reference),
             MempoolBytes = _world.Kernel.Now < _world.Window.Start ? Math.Max(0, mempool - early) : mempool,
+            BodyBytes = _world.Kernel.Now < _world.Window.Start ? 0 : bodies,
             FlushesWait = flushesWait,
         });
         double heap = Math.Min(parts.HeapBytes(_costs), Math.Max(0, footprint.Budget.HeapForLoad.Bytes - log - mempool - bodies));

@@ -36,11 +36,12 @@ internal static class MemoryPeaks
         double seconds = experiment.LoadTime.Seconds;
         double tps = live.Throughput.Final / seconds, batches = live.Nodes.Max(node => node.AppliedIndex) / seconds;
         // The heap keeps its size when a mempool shrinks, so the peak of memory may come after that of the mempool.
-        long mempool = live.Resources.Where(s => s.Container == container.Id).SelectMany(s => s.Rows).Select(r => r.Memory.Mempool)
-            .Append(figures.Memory.Mempool).Max();
+        MemoryByAccount[] seen =
+            [figures.Memory, .. live.Resources.Where(s => s.Container == container.Id).SelectMany(s => s.Rows).Select(r => r.Memory)];
+        (long mempool, long bodies) = (seen.Max(held => held.Mempool), seen.Max(held => held.Bodies));
         var model = new MemoryModel(experiment, container, NodeCosts.None);
         int steps = (int)Math.Ceiling(seconds / StepSeconds);
-        return Enumerable.Range(0, steps).Select(_ => model.Pass(seconds / steps, tps, batches, mempool))
+        return Enumerable.Range(0, steps).Select(_ => model.Pass(seconds / steps, tps, batches, mempool, bodies))
             .MaxBy(held => held.Bytes(cost => ReferencePriors.Memory.First(prior => prior.Cost == cost).Expected))!;
     }
 }
