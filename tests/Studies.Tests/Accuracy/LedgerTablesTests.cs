@@ -19,6 +19,6 @@ public sealed class LedgerTablesTests
             Use = RowUse.HeldOut, Source = "@host\nb",
         };
 
-        Assert.Equal("a,a.yaml,finality.p95,,1.234568,,ms,held-out,'@host b,,,,,", LedgerTables.Live([row]).Split('\n')[1]);
+        Assert.Equal("a,a.yaml,finality.p95,,1.234568,,ms,held-out,'@host b,,,,,,", LedgerTables.Live([row]).Split('\n')[1]);
     }
 }

@@ -16,7 +16,8 @@ namespace Aurigraph.Studies.Tests.Accuracy;
 public sealed class LiveLedgerTests : IDisposable
 {
     private static readonly LedgerMachine Machine = new(2, 8_000_000_000, "a test, with a comma");
-    private static readonly DrawnDesign Loaded = DesignDraw.Of(1, 1) with { LoadShare = 0.5, IsSigned = true, TransactionBytes = 250 };
+    private static readonly DrawnDesign Loaded =
+        DesignDraw.Of(1, 1) with { LoadShare = 0.5, IsSigned = true, IsPostQuantum = false, TransactionBytes = 250 };
     private static readonly DrawnDesign Overloaded = DesignDraw.Of(1, 4) with { IsSigned = true };
 
     private readonly ScenarioFolder _files = new();
@@ -53,6 +54,36 @@ public sealed class LiveLedgerTests : IDisposable
         Assert.Equal(["project 5000", "measure 5000"], _worlds.Calls.TakeLast(2));
         Assert.Equal(["design-01-p50", "design-01-p95", "design-01-cpu", "design-01-memory"], _folder.Rows().Select(r => r.Row.Id));
         Assert.Equal(-0.5, _folder.Rows()[0].Error);
+    }
+
+    [Fact]
+    public void A_busy_design_gets_the_load_at_which_its_busiest_resource_has_the_drawn_use()
+    {
+        _ledger.Add(Loaded with { Use = 0.8 }, repeats: false);
+
+        Assert.InRange(_folder.Rows()[0].Row.Busiest!.Value, 0.78, 0.82);
+    }
+
+    [Fact]
+    public void A_void_run_is_a_failure_and_gives_no_row()
+    {
+        _worlds.Warnings = [new Warning(Warning.Void, "This machine was the limit.")];
+
+        _ledger.Add(Overloaded, repeats: false);
+
+        Assert.Equal(["design-04: the live run is void. This machine was the limit."], _ledger.Failures);
+        Assert.Empty(_folder.Rows());
+    }
+
+    [Fact]
+    public void Cores_and_devices_have_separate_errors_of_throughput()
+    {
+        _ledger.Add(Overloaded, repeats: false);
+        _worlds.MeasuredTpsMax = 12_500;
+        _ledger.Add(DesignDraw.Of(1, 3), repeats: false);
+
+        Assert.Contains("  Mean error of throughput that is limited by cores: 25 % in 1 design.", Lines(), StringComparer.Ordinal);
+        Assert.Contains("  Mean error of throughput that is limited by a disk or NIC: 20 % in 1 design.", Lines(), StringComparer.Ordinal);
     }
 
     [Fact]
@@ -201,8 +232,9 @@ public sealed class LiveLedgerTests : IDisposable
             RunResult sample = SampleResult.Result;
             return sample with
             {
-                Throughput = sample.Throughput with { OfferedTps = offered, CommittedTps = Math.Min(offered, tpsMax) },
+                Throughput = sample.Throughput with { OfferedTps = offered, CommittedTps = Math.Min(offered, tpsMax), Rejected = 0 },
                 Finality = sample.Finality with { P50 = p50 },
+                Bottleneck = sample.Bottleneck with { Utilisation = Math.Min(1, 0.4 + (0.6 * offered / tpsMax)) },
                 Warnings = Warnings,
                 Cpu = CpuFigures.Of(2, Math.Min(offered, tpsMax)),
                 MachineSpeed = new MachineSpeed(0.4, 0.4, 0.4, 0),

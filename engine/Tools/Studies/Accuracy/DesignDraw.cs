@@ -74,7 +74,8 @@ public sealed class DesignDraw
         {
             DrawnLimit.DiskReads => frugal with { Budget = LogUniform("reads", 500, 2_000), IsOnDisk = true, Accounts = 500_000 },
             DrawnLimit.DiskWrites => frugal with { Budget = LogUniform("writes", 3, 8), TransactionBytes = 600 },
-            _ => frugal with { Budget = LogUniform("nic", 10, 40) },
+            // The requests of other clients would pass the NIC only in the simulation.
+            _ => frugal with { Budget = LogUniform("nic", 10, 40), Protocol = ClientProtocol.Driver },
         };
     }
 

@@ -22,6 +22,8 @@ internal sealed class DrawnScenario(DrawnDesign design, LedgerMachine machine)
 
     private string OnHost => design.HasSlowDevice ? "" : ", host: here";
 
+    private string Placement => design.HasSlowDevice ? "" : $"{OnHost}, cpuLimit: quota";
+
     private string Hosts =>
         design.HasSlowDevice ? "" : Invariant($"{{ id: here, cores: {machine.Cores}, memory: {machine.MemoryBytes / 1_000_000}MB }}");
 
@@ -75,7 +77,7 @@ internal sealed class DrawnScenario(DrawnDesign design, LedgerMachine machine)
 
     private string Group(string role, int count, int nodes, double? cores = null) => nodes == 0 ? ""
         : Invariant($"\n    - {{ role: {role}, count: {count}, nodes: {nodes}, cores: {cores ?? machine.Cores:0.##}, ")
-            + $"memory: {(design.HasWholeCheckpoints && nodes > 5 ? "2GB" : "1GB")}{OnHost}, cpuLimit: quota }}";
+            + $"memory: {(design.HasWholeCheckpoints && nodes > 5 ? "2GB" : "1GB")}{Placement} }}";
 
     private IEnumerable<string> OptionalLines()
     {
@@ -87,7 +89,11 @@ internal sealed class DrawnScenario(DrawnDesign design, LedgerMachine machine)
         if (design.Limit == DrawnLimit.Thread)
             yield return "node: { threads: 1 }";
         if (design.HasSlowDevice)
+        {
             yield return "live: { emulateHardware: true }";
+            // A long queue would be written as one group, so that commits come only every few seconds.
+            yield return "mempool: { maxTransactions: 1K }";
+        }
         if (design.LatencyMs > 0)
             yield return "live: { emulateNetwork: true }";
     }

@@ -40,7 +40,9 @@ public sealed class LiveLedger(LedgerFolder folder, LedgerMachine machine, ILedg
             (LoadedScenario scenario, RunResult projected, RunResult measured) = Compare(design, tps);
             LedgerMetric[] metrics = design.IsOverloaded ? [LedgerMetric.CpuPerTransaction, LedgerMetric.Memory, LedgerMetric.Throughput]
                 : [LedgerMetric.P50, LedgerMetric.P95, LedgerMetric.CpuPerTransaction, LedgerMetric.Memory];
-            RunResult? corrected = AtSpeedOf(measured, scenario);
+            // An overload keeps the cores busy in every second, so only their mean speed matters.
+            MachineSpeed? speed = design.IsOverloaded && measured.MachineSpeed is { } all ? all with { Rows = [] } : measured.MachineSpeed;
+            RunResult? corrected = AtSpeed(speed, scenario);
             MeasuredRow[] rows = [.. metrics.Select(m => Row(design, m, projected, measured) with
             {
                 WorkShare = FinalityWork.ShareOf(m, projected, scenario.Experiment),
@@ -91,8 +93,8 @@ public sealed class LiveLedger(LedgerFolder folder, LedgerMachine machine, ILedg
     }
 
     /// <summary>Null if the cost table or the run has no speed.</summary>
-    private RunResult? AtSpeedOf(RunResult measured, LoadedScenario scenario) =>
-        SpeedReplay.On(scenario.Experiment, measured.MachineSpeed) is { } replayed
+    private RunResult? AtSpeed(MachineSpeed? speed, LoadedScenario scenario) =>
+        SpeedReplay.On(scenario.Experiment, speed) is { } replayed
             ? Safe(worlds.Project(scenario with { Experiment = replayed })) : null;
 
     private RunResult Project(DrawnDesign design, long tps, string[] times) =>
