@@ -27,6 +27,8 @@ public static class RunIntervals
             && ledger.ErrorOf(metric)?.FactorsAt(FinalityWork.Of(metric, result, experiment)) is { } factors
                 ? [new ModelInterval(metric.Key, value, value * factors.Low, value * factors.High)] : [];
         ModelInterval[] median = [.. Of(LedgerMetric.P50, isCarried ? result.Finality.P50 : null)];
+        // At the same rate, CPU time is off by as much per second as per transaction.
+        LedgerMetric cpu = ledger.ErrorOf(LedgerMetric.CpuPerTransaction)?.Metric ?? LedgerMetric.Cpu;
         double cores = result.Containers.Sum(c => c.Cores);
         return result with
         {
@@ -34,7 +36,7 @@ public static class RunIntervals
             [
                 .. median,
                 .. Of(LedgerMetric.P95, isCarried ? result.Finality.P95 : null).Select(tail => median.Aggregate(tail, NotBelow)),
-                .. Of(LedgerMetric.Cpu, result.Containers.Sum(c => c.CpuUtilisation * c.Cores))
+                .. Of(cpu, result.Containers.Sum(c => c.CpuUtilisation * c.Cores))
                     .Select(i => i with { Low = Math.Min(i.Low, cores), High = Math.Min(i.High, cores) }),
                 .. Of(LedgerMetric.Memory, result.Containers.Sum(c => c.MemoryPeak)),
             ],

@@ -2,22 +2,24 @@ schema: aurigraph.sim/1
 name: design-07
 seed: 7
 warmup: 10s
-duration: 8s
-drain: 3s
+duration: 12s
+drain: 0s
 deployment:
-  hosts: [ { id: here, cores: 2, memory: 25273MB } ]
+  hosts: []
   containers:
-    - { role: validator, count: 4, nodes: 1, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
-    - { role: business, count: 1, nodes: 1, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
-network: { nic: 25Gbps, default: { latency: 10us }, local: { latency: 10us, bandwidth: 25Gbps } }
-consensus: { electionTimeout: 2s, heartbeat: 50ms, dissemination: leader }
-batching: { maxDelay: 5ms }
-storage: { state: memory, cache: 32MB, writeBuffer: 64MB, checkpointInterval: 4s, nonces: ordered }
-crypto: { scheme: ed25519 }
+    - { role: validator, count: 1, nodes: 3, cores: 2, memory: 1GB }
+    - { role: business, count: 1, nodes: 1, cores: 2, memory: 1GB }
+network: { nic: 23.3Mbps, default: { latency: 10us }, local: { latency: 10us, bandwidth: 25Gbps } }
+consensus: { electionTimeout: 2s, heartbeat: 50ms, dissemination: parallel }
+batching: { maxDelay: 52ms, maxTransactions: 200 }
+storage: { state: memory, cache: 8MB, writeBuffer: 64MB }
+crypto: { scheme: none }
 costs: costs.yaml
 runtime: { start: cold }
 workload:
-  client: { host: here, protocol: grpc-batch }
-  transactionSize: 250B
-  accounts: { count: 1000000 }
-  stages: [ { rate: 338/s, for: rest } ]
+  client: { protocol: driver }
+  transactionSize: 128B
+  accounts: { count: 30000 }
+  stages: [ { rate: 15120/s, for: rest } ]
+live: { emulateHardware: true }
+mempool: { maxTransactions: 1K }

@@ -2,24 +2,25 @@ schema: aurigraph.sim/1
 name: design-11
 seed: 11
 warmup: 10s
-duration: 8s
-drain: 3s
+duration: 12s
+drain: 0s
 deployment:
-  hosts: [ { id: here, cores: 2, memory: 25273MB } ]
+  hosts: []
   containers:
-    - { role: validator, count: 1, nodes: 3, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
-    - { role: business, count: 1, nodes: 1, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
-    - { role: slim, count: 1, nodes: 1, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
-network: { nic: 25Gbps, default: { latency: 5ms }, local: { latency: 5ms, bandwidth: 25Gbps } }
-consensus: { electionTimeout: 2s, heartbeat: 100ms, dissemination: parallel }
-batching: { maxDelay: 35ms }
+    - { role: validator, count: 3, nodes: 1, cores: 2, memory: 1GB }
+    - { role: business, count: 1, nodes: 1, cores: 2, memory: 1GB }
+    - { role: slim, count: 1, nodes: 1, cores: 2, memory: 1GB }
+network: { nic: 25Gbps, default: { latency: 10us }, local: { latency: 10us, bandwidth: 25Gbps } }
+consensus: { electionTimeout: 2s, heartbeat: 200ms, dissemination: parallel }
+batching: { maxDelay: 32ms, maxTransactions: 200 }
 storage: { state: disk, cache: 8MB, writeBuffer: 8MB }
 crypto: { scheme: none }
-costs: costs.yaml
+costs: { base: costs.yaml, diskReadIops: 1200/s }
 runtime: { start: cold }
 workload:
-  client: { host: here, protocol: grpc }
-  transactionSize: 600B
-  accounts: { count: 30000 }
-  stages: [ { rate: 508/s, for: rest } ]
-live: { emulateNetwork: true }
+  client: { protocol: driver }
+  transactionSize: 250B
+  accounts: { count: 500000 }
+  stages: [ { rate: 1316/s, for: rest } ]
+live: { emulateHardware: true }
+mempool: { maxTransactions: 1K }

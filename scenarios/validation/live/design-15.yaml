@@ -1,23 +1,25 @@
 schema: aurigraph.sim/1
 name: design-15
 seed: 15
-warmup: 14s
-duration: 8s
-drain: 3s
+warmup: 10s
+duration: 12s
+drain: 0s
 deployment:
-  hosts: [ { id: here, cores: 2, memory: 25273MB } ]
+  hosts: []
   containers:
-    - { role: validator, count: 1, nodes: 1, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
-    - { role: business, count: 1, nodes: 2, cores: 0.7, memory: 1GB, host: here, cpuLimit: quota }
+    - { role: validator, count: 1, nodes: 4, cores: 2, memory: 1GB }
+    - { role: business, count: 1, nodes: 2, cores: 2, memory: 1GB }
 network: { nic: 25Gbps, default: { latency: 10us }, local: { latency: 10us, bandwidth: 25Gbps } }
-consensus: { electionTimeout: 2s, heartbeat: 200ms, dissemination: parallel }
-batching: { maxDelay: 33ms }
-storage: { state: disk, cache: 8MB, writeBuffer: 8MB }
-crypto: { scheme: ed25519 }
-costs: costs.yaml
+consensus: { electionTimeout: 2s, heartbeat: 200ms, dissemination: leader }
+batching: { maxDelay: 30ms, maxTransactions: 200 }
+storage: { state: disk, cache: 32MB, writeBuffer: 16MB }
+crypto: { scheme: none }
+costs: { base: costs.yaml, diskReadIops: 672/s }
 runtime: { start: cold }
 workload:
-  client: { host: here, protocol: driver }
-  transactionSize: 250B
-  accounts: { count: 300000 }
-  stages: [ { rate: 3728/s, for: rest } ]
+  client: { protocol: grpc-batch }
+  transactionSize: 128B
+  accounts: { count: 500000 }
+  stages: [ { rate: 213/s, for: rest } ]
+live: { emulateHardware: true }
+mempool: { maxTransactions: 1K }

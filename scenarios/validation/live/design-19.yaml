@@ -1,24 +1,25 @@
 schema: aurigraph.sim/1
 name: design-19
 seed: 19
-warmup: 25s
-duration: 8s
-drain: 3s
+warmup: 10s
+duration: 12s
+drain: 0s
 deployment:
-  hosts: [ { id: here, cores: 2, memory: 25273MB } ]
+  hosts: []
   containers:
-    - { role: validator, count: 1, nodes: 7, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
-    - { role: business, count: 1, nodes: 1, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
-    - { role: slim, count: 1, nodes: 1, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
-network: { nic: 25Gbps, default: { latency: 10us }, local: { latency: 10us, bandwidth: 25Gbps } }
+    - { role: validator, count: 1, nodes: 7, cores: 2, memory: 1GB }
+    - { role: business, count: 1, nodes: 1, cores: 2, memory: 1GB }
+network: { nic: 12.8Mbps, default: { latency: 10us }, local: { latency: 10us, bandwidth: 25Gbps } }
 consensus: { electionTimeout: 2s, heartbeat: 100ms, dissemination: parallel }
-batching: { maxDelay: 36ms }
-storage: { state: disk, cache: 8MB, writeBuffer: 8MB }
-crypto: { scheme: ed25519 }
+batching: { maxDelay: 38ms, maxTransactions: 200 }
+storage: { state: memory, cache: 8MB, writeBuffer: 8MB }
+crypto: { scheme: none }
 costs: costs.yaml
 runtime: { start: cold }
 workload:
-  client: { host: here, protocol: grpc }
-  transactionSize: 128B
-  accounts: { count: 300000 }
-  stages: [ { rate: 4167/s, for: rest } ]
+  client: { protocol: driver }
+  transactionSize: 250B
+  accounts: { count: 30000 }
+  stages: [ { rate: 1811/s, for: rest } ]
+live: { emulateHardware: true }
+mempool: { maxTransactions: 1K }

@@ -2,24 +2,25 @@ schema: aurigraph.sim/1
 name: design-23
 seed: 23
 warmup: 10s
-duration: 8s
-drain: 3s
+duration: 12s
+drain: 0s
 deployment:
-  hosts: [ { id: here, cores: 2, memory: 25273MB } ]
+  hosts: []
   containers:
-    - { role: validator, count: 1, nodes: 4, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
-    - { role: business, count: 1, nodes: 1, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
-    - { role: slim, count: 1, nodes: 3, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
-network: { nic: 25Gbps, default: { latency: 2ms }, local: { latency: 2ms, bandwidth: 25Gbps } }
-consensus: { electionTimeout: 2s, heartbeat: 100ms, dissemination: leader }
-batching: { maxDelay: 48ms }
-storage: { state: disk, cache: 32MB, writeBuffer: 8MB }
+    - { role: validator, count: 1, nodes: 1, cores: 2, memory: 1GB }
+    - { role: business, count: 1, nodes: 1, cores: 2, memory: 1GB }
+    - { role: slim, count: 1, nodes: 3, cores: 2, memory: 1GB }
+network: { nic: 25Gbps, default: { latency: 10us }, local: { latency: 10us, bandwidth: 25Gbps } }
+consensus: { electionTimeout: 2s, heartbeat: 50ms, dissemination: leader }
+batching: { maxDelay: 66ms, maxTransactions: 200 }
+storage: { state: memory, cache: 32MB, writeBuffer: 64MB }
 crypto: { scheme: none }
-costs: costs.yaml
+costs: { base: costs.yaml, diskBandwidth: 4MB/s }
 runtime: { start: cold }
 workload:
-  client: { host: here, protocol: http }
-  transactionSize: 1500B
+  client: { protocol: driver }
+  transactionSize: 600B
   accounts: { count: 30000 }
-  stages: [ { rate: 20/s, for: rest } ]
-live: { emulateNetwork: true }
+  stages: [ { rate: 11160/s, for: rest } ]
+live: { emulateHardware: true }
+mempool: { maxTransactions: 1K }

@@ -1,23 +1,24 @@
 schema: aurigraph.sim/1
 name: design-26
 seed: 26
-warmup: 10s
-duration: 8s
+warmup: 16s
+duration: 10s
 drain: 3s
 deployment:
-  hosts: [ { id: here, cores: 2, memory: 25273MB } ]
+  hosts: [{ id: here, cores: 2, memory: 25273MB }]
   containers:
-    - { role: validator, count: 3, nodes: 1, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
+    - { role: validator, count: 1, nodes: 3, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
     - { role: business, count: 1, nodes: 1, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
+    - { role: slim, count: 1, nodes: 3, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
 network: { nic: 25Gbps, default: { latency: 10us }, local: { latency: 10us, bandwidth: 25Gbps } }
 consensus: { electionTimeout: 2s, heartbeat: 200ms, dissemination: parallel }
-batching: { maxDelay: 33ms }
-storage: { state: memory, cache: 8MB, writeBuffer: 16MB }
+batching: { maxDelay: 49ms }
+storage: { state: memory, cache: 32MB, writeBuffer: 8MB }
 crypto: { scheme: ed25519 }
 costs: costs.yaml
 runtime: { start: cold }
 workload:
-  client: { host: here, protocol: grpc-batch }
-  transactionSize: 600B
-  accounts: { count: 30000 }
-  stages: [ { rate: 210/s, for: rest } ]
+  client: { protocol: driver, host: here }
+  transactionSize: 1500B
+  accounts: { count: 100000 }
+  stages: [ { rate: 0/s, for: 4s }, { rate: 2659/s, for: rest } ]

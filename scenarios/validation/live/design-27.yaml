@@ -2,23 +2,25 @@ schema: aurigraph.sim/1
 name: design-27
 seed: 27
 warmup: 10s
-duration: 8s
-drain: 3s
+duration: 12s
+drain: 0s
 deployment:
-  hosts: [ { id: here, cores: 2, memory: 25273MB } ]
+  hosts: []
   containers:
-    - { role: validator, count: 3, nodes: 1, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
-    - { role: business, count: 1, nodes: 1, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
-    - { role: slim, count: 1, nodes: 3, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
+    - { role: validator, count: 3, nodes: 1, cores: 2, memory: 1GB }
+    - { role: business, count: 1, nodes: 1, cores: 2, memory: 1GB }
+    - { role: slim, count: 1, nodes: 1, cores: 2, memory: 1GB }
 network: { nic: 25Gbps, default: { latency: 10us }, local: { latency: 10us, bandwidth: 25Gbps } }
-consensus: { electionTimeout: 2s, heartbeat: 50ms, dissemination: parallel }
-batching: { maxDelay: 26ms }
-storage: { state: disk, cache: 32MB, writeBuffer: 64MB }
+consensus: { electionTimeout: 2s, heartbeat: 100ms, dissemination: leader }
+batching: { maxDelay: 53ms, maxTransactions: 200 }
+storage: { state: disk, cache: 8MB, writeBuffer: 16MB }
 crypto: { scheme: none }
-costs: costs.yaml
+costs: { base: costs.yaml, diskReadIops: 1058/s }
 runtime: { start: cold }
 workload:
-  client: { host: here, protocol: driver }
-  transactionSize: 128B
-  accounts: { count: 300000 }
-  stages: [ { rate: 20/s, for: rest } ]
+  client: { protocol: grpc-batch }
+  transactionSize: 250B
+  accounts: { count: 500000 }
+  stages: [ { rate: 1184/s, for: rest } ]
+live: { emulateHardware: true }
+mempool: { maxTransactions: 1K }

@@ -2,22 +2,24 @@ schema: aurigraph.sim/1
 name: design-31
 seed: 31
 warmup: 10s
-duration: 8s
-drain: 3s
+duration: 12s
+drain: 0s
 deployment:
-  hosts: [ { id: here, cores: 2, memory: 25273MB } ]
+  hosts: []
   containers:
-    - { role: validator, count: 1, nodes: 3, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
-    - { role: business, count: 1, nodes: 1, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
-network: { nic: 25Gbps, default: { latency: 10us }, local: { latency: 10us, bandwidth: 25Gbps } }
-consensus: { electionTimeout: 2s, heartbeat: 100ms, dissemination: parallel }
-batching: { maxDelay: 9ms }
-storage: { state: disk, cache: 8MB, writeBuffer: 16MB }
-crypto: { scheme: ed25519 }
+    - { role: validator, count: 1, nodes: 1, cores: 2, memory: 1GB }
+    - { role: business, count: 1, nodes: 2, cores: 2, memory: 1GB }
+network: { nic: 16.8Mbps, default: { latency: 10us }, local: { latency: 10us, bandwidth: 25Gbps } }
+consensus: { electionTimeout: 2s, heartbeat: 50ms, dissemination: parallel }
+batching: { maxDelay: 28ms, maxTransactions: 200 }
+storage: { state: memory, cache: 32MB, writeBuffer: 64MB }
+crypto: { scheme: none }
 costs: costs.yaml
 runtime: { start: cold }
 workload:
-  client: { host: here, protocol: http }
-  transactionSize: 1500B
+  client: { protocol: driver }
+  transactionSize: 128B
   accounts: { count: 30000 }
-  stages: [ { rate: 1776/s, for: rest } ]
+  stages: [ { rate: 29640/s, for: rest } ]
+live: { emulateHardware: true }
+mempool: { maxTransactions: 1K }

@@ -1,23 +1,25 @@
 schema: aurigraph.sim/1
 name: design-39
 seed: 39
-warmup: 25s
-duration: 8s
-drain: 3s
+warmup: 10s
+duration: 12s
+drain: 0s
 deployment:
-  hosts: [ { id: here, cores: 2, memory: 25273MB } ]
+  hosts: []
   containers:
-    - { role: validator, count: 1, nodes: 1, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
-    - { role: business, count: 1, nodes: 2, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
-network: { nic: 25Gbps, default: { latency: 10us }, local: { latency: 10us, bandwidth: 25Gbps } }
-consensus: { electionTimeout: 2s, heartbeat: 100ms, dissemination: parallel }
-batching: { maxDelay: 14ms }
-storage: { state: disk, cache: 8MB, writeBuffer: 64MB }
+    - { role: validator, count: 1, nodes: 5, cores: 2, memory: 1GB }
+    - { role: business, count: 1, nodes: 1, cores: 2, memory: 1GB }
+network: { nic: 11.4Mbps, default: { latency: 10us }, local: { latency: 10us, bandwidth: 25Gbps } }
+consensus: { electionTimeout: 2s, heartbeat: 50ms, dissemination: parallel }
+batching: { maxDelay: 27ms, maxTransactions: 200 }
+storage: { state: memory, cache: 8MB, writeBuffer: 8MB }
 crypto: { scheme: none }
 costs: costs.yaml
 runtime: { start: cold }
 workload:
-  client: { host: here, protocol: grpc }
+  client: { protocol: driver }
   transactionSize: 250B
-  accounts: { count: 100000 }
-  stages: [ { rate: 12640/s, for: rest } ]
+  accounts: { count: 30000 }
+  stages: [ { rate: 2252/s, for: rest } ]
+live: { emulateHardware: true }
+mempool: { maxTransactions: 1K }

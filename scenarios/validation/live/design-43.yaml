@@ -1,24 +1,26 @@
 schema: aurigraph.sim/1
 name: design-43
-seed: 3
+seed: 43
 warmup: 10s
-duration: 8s
-drain: 3s
+duration: 12s
+drain: 0s
 deployment:
-  hosts: [ { id: here, cores: 2, memory: 25273MB } ]
+  hosts: []
   containers:
-    - { role: validator, count: 1, nodes: 3, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
-    - { role: business, count: 1, nodes: 1, cores: 0.7, memory: 1GB, host: here, cpuLimit: quota }
-network: { nic: 25Gbps, default: { latency: 5ms }, local: { latency: 5ms, bandwidth: 25Gbps } }
-consensus: { electionTimeout: 2s, heartbeat: 50ms, dissemination: parallel }
-batching: { maxDelay: 56ms }
-storage: { state: memory, cache: 32MB, writeBuffer: 16MB, checkpointInterval: 4s, nonces: ordered }
-crypto: { scheme: ed25519 }
-costs: costs-slow.yaml
+    - { role: validator, count: 4, nodes: 1, cores: 2, memory: 1GB }
+    - { role: business, count: 1, nodes: 1, cores: 2, memory: 1GB }
+    - { role: slim, count: 1, nodes: 1, cores: 2, memory: 1GB }
+network: { nic: 25Gbps, default: { latency: 10us }, local: { latency: 10us, bandwidth: 25Gbps } }
+consensus: { electionTimeout: 2s, heartbeat: 200ms, dissemination: parallel }
+batching: { maxDelay: 39ms, maxTransactions: 200 }
+storage: { state: disk, cache: 32MB, writeBuffer: 16MB }
+crypto: { scheme: none }
+costs: { base: costs.yaml, diskReadIops: 1368/s }
 runtime: { start: cold }
 workload:
-  client: { host: here, protocol: grpc }
-  transactionSize: 1500B
-  accounts: { count: 1000000 }
-  stages: [ { rate: 439/s, for: rest } ]
-live: { emulateNetwork: true }
+  client: { protocol: grpc-batch }
+  transactionSize: 128B
+  accounts: { count: 500000 }
+  stages: [ { rate: 1945/s, for: rest } ]
+live: { emulateHardware: true }
+mempool: { maxTransactions: 1K }

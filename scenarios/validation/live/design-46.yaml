@@ -1,23 +1,23 @@
 schema: aurigraph.sim/1
 name: design-46
-seed: 8
-warmup: 10s
-duration: 8s
+seed: 46
+warmup: 16s
+duration: 10s
 drain: 3s
 deployment:
-  hosts: [ { id: here, cores: 2, memory: 25273MB } ]
+  hosts: [{ id: here, cores: 2, memory: 25273MB }]
   containers:
-    - { role: validator, count: 1, nodes: 5, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
-    - { role: business, count: 1, nodes: 1, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
+    - { role: validator, count: 1, nodes: 1, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
+    - { role: business, count: 1, nodes: 1, cores: 0.7, memory: 1GB, host: here, cpuLimit: quota }
 network: { nic: 25Gbps, default: { latency: 10us }, local: { latency: 10us, bandwidth: 25Gbps } }
-consensus: { electionTimeout: 2s, heartbeat: 100ms, dissemination: leader }
+consensus: { electionTimeout: 2s, heartbeat: 200ms, dissemination: parallel }
 batching: { maxDelay: 34ms }
-storage: { state: memory, cache: 32MB, writeBuffer: 16MB }
-crypto: { scheme: ed25519 }
-costs: costs-slow.yaml
+storage: { state: memory, cache: 32MB, writeBuffer: 64MB, checkpointInterval: 4s, nonces: ordered }
+crypto: { scheme: none }
+costs: costs.yaml
 runtime: { start: cold }
 workload:
-  client: { host: here, protocol: http }
+  client: { protocol: http, host: here }
   transactionSize: 1500B
-  accounts: { count: 100000 }
-  stages: [ { rate: 20/s, for: rest } ]
+  accounts: { count: 1000000 }
+  stages: [ { rate: 0/s, for: 4s }, { rate: 1237/s, for: rest } ]

@@ -1,25 +1,25 @@
 schema: aurigraph.sim/1
 name: design-47
-seed: 11
+seed: 47
 warmup: 10s
-duration: 8s
-drain: 3s
+duration: 12s
+drain: 0s
 deployment:
-  hosts: [ { id: here, cores: 2, memory: 25273MB } ]
+  hosts: []
   containers:
-    - { role: validator, count: 1, nodes: 5, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
-    - { role: business, count: 1, nodes: 1, cores: 0.7, memory: 1GB, host: here, cpuLimit: quota }
-    - { role: slim, count: 1, nodes: 1, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
-network: { nic: 25Gbps, default: { latency: 2ms }, local: { latency: 2ms, bandwidth: 25Gbps } }
-consensus: { electionTimeout: 2s, heartbeat: 200ms, dissemination: parallel }
-batching: { maxDelay: 8ms }
-storage: { state: memory, cache: 32MB, writeBuffer: 64MB }
-crypto: { scheme: ed25519 }
-costs: costs-slow.yaml
+    - { role: validator, count: 1, nodes: 3, cores: 2, memory: 1GB }
+    - { role: business, count: 1, nodes: 2, cores: 2, memory: 1GB }
+network: { nic: 25Gbps, default: { latency: 10us }, local: { latency: 10us, bandwidth: 25Gbps } }
+consensus: { electionTimeout: 2s, heartbeat: 100ms, dissemination: leader }
+batching: { maxDelay: 34ms, maxTransactions: 200 }
+storage: { state: memory, cache: 8MB, writeBuffer: 64MB }
+crypto: { scheme: none }
+costs: { base: costs.yaml, diskBandwidth: 5.79MB/s }
 runtime: { start: cold }
 workload:
-  client: { host: here, protocol: driver }
-  transactionSize: 128B
+  client: { protocol: grpc-batch }
+  transactionSize: 600B
   accounts: { count: 30000 }
-  stages: [ { rate: 664/s, for: rest } ]
-live: { emulateNetwork: true }
+  stages: [ { rate: 4608/s, for: rest } ]
+live: { emulateHardware: true }
+mempool: { maxTransactions: 1K }

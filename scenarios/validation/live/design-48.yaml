@@ -1,24 +1,24 @@
 schema: aurigraph.sim/1
 name: design-48
-seed: 12
-warmup: 10s
-duration: 8s
-drain: 3s
+seed: 48
+warmup: 18s
+duration: 18s
+drain: 0s
 deployment:
-  hosts: [ { id: here, cores: 2, memory: 25273MB } ]
+  hosts: [{ id: here, cores: 2, memory: 25273MB }]
   containers:
-    - { role: validator, count: 1, nodes: 7, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
+    - { role: validator, count: 1, nodes: 1, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
     - { role: business, count: 1, nodes: 2, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
-    - { role: slim, count: 1, nodes: 3, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
+    - { role: slim, count: 1, nodes: 1, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
 network: { nic: 25Gbps, default: { latency: 10us }, local: { latency: 10us, bandwidth: 25Gbps } }
-consensus: { electionTimeout: 2s, heartbeat: 100ms, dissemination: leader }
-batching: { maxDelay: 12ms }
+consensus: { electionTimeout: 2s, heartbeat: 50ms, dissemination: parallel }
+batching: { maxDelay: 50ms }
 storage: { state: disk, cache: 8MB, writeBuffer: 16MB }
 crypto: { scheme: none }
-costs: costs-slow.yaml
+costs: costs.yaml
 runtime: { start: cold }
 workload:
-  client: { host: here, protocol: grpc-batch }
-  transactionSize: 600B
-  accounts: { count: 300000 }
-  stages: [ { rate: 20/s, for: rest } ]
+  client: { protocol: grpc, host: here }
+  transactionSize: 250B
+  accounts: { count: 100000 }
+  stages: [ { rate: 4519/s, for: rest } ]
