@@ -26,8 +26,8 @@ public sealed record BuildComparison(string Program, IReadOnlyList<BuildRun> Run
             .Select(figure => new BuildFigure(figure.Metric, figure.Name, RatioOf(figure.Metric))),
     ];
 
-    /// <summary>The outcome of each rule. A rule fails if the estimate reaches its limit, and the interval rules out that the
-    /// builds are equal.</summary>
+    /// <summary>The outcome of each rule. A rule fails if the estimate reaches its limit, and a one-sided test rules out that
+    /// the builds are equal.</summary>
     public IReadOnlyList<CheckedCondition> Outcomes => [.. Rules.Select(Judge)];
 
     /// <summary>The warnings of single runs that weaken the comparison, with the number of runs that had each.</summary>
@@ -57,7 +57,8 @@ public sealed record BuildComparison(string Program, IReadOnlyList<BuildRun> Run
         bool hasSpeeds = Runs.All(run => run.Speed is not null);
         (double, double)[] Of(bool isOfThisBuild) => [.. Runs.Where(run => run.IsOfThisBuild == isOfThisBuild)
             .Select(run => (run.Figure(metric)!.Value, hasSpeeds ? run.Speed!.Relative : 1))];
-        return Runs.All(run => run.Figure(metric) > 0) ? BuildRatio.Of(Of(isOfThisBuild: true), Of(isOfThisBuild: false)) : null;
+        double? exponent = metric is ProjectedFigure.CpuPerTransaction ? -1 : null;
+        return Runs.All(run => run.Figure(metric) > 0) ? BuildRatio.Of(Of(isOfThisBuild: true), Of(isOfThisBuild: false), exponent) : null;
     }
 
     private CheckedCondition Judge(ChangeRule rule)
@@ -66,7 +67,7 @@ public sealed record BuildComparison(string Program, IReadOnlyList<BuildRun> Run
         if (RatioOf(metric) is not { } ratio)
             return JudgeMeans(rule, metric);
         bool Reaches(double factor) => rule.Judge(new ComparedFigure("", metric, ratio.Other, ratio.Other * factor)).Applies;
-        bool fails = ratio.IsClear && Reaches(ratio.Estimate);
+        bool fails = ratio.HasDirection && Reaches(ratio.Estimate);
         string doubt = !fails && (Reaches(ratio.Low) || Reaches(ratio.High))
             ? " These runs cannot tell whether it reaches the limit; more --pairs narrow the interval." : "";
         return Outcome(rule, fails, $"{metric} changed by {NumberFormat.Change(ratio.Estimate - 1)} "

@@ -12,6 +12,13 @@ namespace Aurigraph.Reports.Comparison.Builds;
 /// <param name="High">The upper end.</param>
 public sealed record BuildRatio(double Other, double Estimate, double Low, double High)
 {
+    /// <summary>An expected exponent counts as one more run, whose speed deviates by this much. Guess: runs scatter by 4 %, and the
+    /// exponent is within 0.2 of what is expected.</summary>
+    private const double ExpectedWeight = 0.04 / 0.2;
+
+    /// <summary>Whether equal builds would differ so much in this direction at most once in twenty comparisons.</summary>
+    public bool HasDirection { get; init; }
+
     /// <summary>The figure of this build, at the same speed as <see cref="Other"/>.</summary>
     public double Own => Other * Estimate;
 
@@ -19,10 +26,16 @@ public sealed record BuildRatio(double Other, double Estimate, double Low, doubl
     public bool IsClear => Low > 1 || High < 1;
 
     /// <summary>Compares the runs of two builds, at least two of each. All figures and speeds must be above 0.</summary>
-    public static BuildRatio Of(IReadOnlyList<(double Figure, double Speed)> own, IReadOnlyList<(double Figure, double Speed)> other)
+    /// <param name="own">The runs of this build.</param>
+    /// <param name="other">The runs of the other build.</param>
+    /// <param name="exponent">The power of the speed that the figure is expected to follow; null if nothing is known. A few runs at
+    /// similar speeds say little about it, and that doubt would widen the interval.</param>
+    public static BuildRatio Of(
+        IReadOnlyList<(double Figure, double Speed)> own, IReadOnlyList<(double Figure, double Speed)> other, double? exponent = null)
     {
         (Sample mine, Sample theirs) = (new(own), new(other));
-        (double Figure, double Speed)[] deviations = [.. mine.Deviations, .. theirs.Deviations];
+        (double, double)[] expected = exponent is { } power ? [(power * ExpectedWeight, ExpectedWeight)] : [];
+        (double Figure, double Speed)[] deviations = [.. mine.Deviations, .. theirs.Deviations, .. expected];
         double speedSquares = deviations.Sum(run => run.Speed * run.Speed);
         bool speedVaries = speedSquares > 1e-12;
         double slope = speedVaries ? deviations.Sum(run => run.Speed * run.Figure) / speedSquares : 0;
@@ -32,9 +45,13 @@ public sealed record BuildRatio(double Other, double Estimate, double Low, doubl
         double speedGap = mine.Speed - theirs.Speed;
         double difference = mine.Figure - theirs.Figure - (slope * speedGap);
         double weight = (1.0 / own.Count) + (1.0 / other.Count) + (speedVaries ? speedGap * speedGap / speedSquares : 0);
-        double margin = StudentT.InvCDF(0, 1, freedom, 0.975) * Math.Sqrt(variance * weight);
+        double error = Math.Sqrt(variance * weight);
+        double margin = StudentT.InvCDF(0, 1, freedom, 0.975) * error;
         return new BuildRatio(Math.Exp(theirs.Figure + (slope * speedGap / 2)),
-            Math.Exp(difference), Math.Exp(difference - margin), Math.Min(double.MaxValue, Math.Exp(difference + margin)));
+            Math.Exp(difference), Math.Exp(difference - margin), Math.Min(double.MaxValue, Math.Exp(difference + margin)))
+        {
+            HasDirection = Math.Abs(difference) > StudentT.InvCDF(0, 1, freedom, 0.95) * error,
+        };
     }
 
     /// <summary>The logarithms of one build's runs: their means, and how far each run is from them.</summary>

@@ -26,6 +26,21 @@ public sealed class BuildComparisonTests
         Assert.InRange(inside, 1_870, 1_930);
     }
 
+    [Theory]
+    [InlineData(1.0, 0, 60)]
+    [InlineData(1.1, 900, 1_000)]
+    public void Three_pairs_that_scatter_by_3_percent_show_a_tenth_more_CPU_time_and_seldom_feign_it(double truth, int least, int most)
+    {
+        var random = new SeededGenerator(1);
+        (double, double)[] Runs(double level) => [.. Enumerable.Range(0, 3).Select(_ => 0.3 + (random.NextDouble() / 20))
+            .Select(speed => (level * Math.Pow(speed, -0.85) * Math.Exp(0.03 * random.NextStandardNormal()), speed))];
+
+        int alarms = Enumerable.Range(0, 1_000)
+            .Count(_ => BuildRatio.Of(Runs(truth), Runs(1), exponent: -1) is { HasDirection: true, Estimate: >= 1.05 });
+
+        Assert.InRange(alarms, least, most);
+    }
+
     [Fact]
     public void A_slower_machine_does_not_pass_for_a_slower_build()
     {
