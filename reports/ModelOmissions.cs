@@ -18,7 +18,7 @@ public static class ModelOmissions
             + "no queues.",
         "Clients: rejected or unanswered transactions are retried only if the scenario says so; they keep their connections and "
             + "ask once for a status, which flatters; the load driver's own protocol uses no NIC bandwidth.",
-        "Costs: the reference table was measured on a small virtual machine and contains guesses, which its file marks; nothing was "
+        "Costs: the built-in tables come from small virtual machines and contain guesses, which their files mark; nothing was "
             + "measured on the target.",
         "Contracts: threads share them without any overhead, which overestimates the gain of many threads for short contracts.",
         "Snapshots: a snapshot has the size of all accounts, even of those that do not exist yet.",

@@ -8,6 +8,7 @@ deployment:
     - { role: validator, count: 3, cores: 2, memory: 1GB }
     - { role: business, cores: 2, memory: 1GB }
 network: lan-10g
+costs: skylake-2ghz
 consensus: { electionTimeout: 500ms, heartbeat: 100ms }
 crypto: { scheme: none }
 storage: { state: memory, checkpointInterval: 5s }

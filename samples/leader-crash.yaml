@@ -12,6 +12,7 @@ deployment:
     - { role: business,  count: 2, cores: 4, memory: 1GB }
     - { role: slim,      count: 1, cores: 2, memory: 1GB }
 network: lan-10g
+costs: skylake-2ghz
 
 batching:
   maxTransactions: 100

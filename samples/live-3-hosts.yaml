@@ -17,6 +17,7 @@ deployment:
     - { role: business, host: h2, cores: 1, memory: 1GB }
     - { role: business, host: h3, cores: 1, memory: 1GB }
 network: lan-10g
+costs: skylake-2ghz
 consensus: { electionTimeout: 500ms, heartbeat: 100ms }
 batching: { maxDelay: 50ms }
 storage: { cache: 32MB, writeBuffer: 16MB, dataSize: 16MB }

@@ -10,6 +10,7 @@ deployment:
     - { role: business, count: 2, cores: 2, memory: 1GB }
     - { role: slim, cores: 2, memory: 1GB }
 network: lan-10g
+costs: skylake-2ghz
 consensus: { electionTimeout: 500ms, heartbeat: 100ms }
 batching: { maxDelay: 50ms } # Each batch costs every node CPU time: few batches leave half of two cores idle.
 storage: { cache: 32MB, writeBuffer: 16MB, dataSize: 16MB }

@@ -9,6 +9,7 @@ deployment:
     - { role: validator, count: 5, cores: 2, memory: 1GB }
     - { role: business, cores: 2, memory: 1GB }
 network: lan-10g
+costs: skylake-2ghz
 consensus: { electionTimeout: 1s, heartbeat: 200ms }
 batching: { maxDelay: 100ms } # Each batch costs every node CPU time: few batches leave half of two cores idle.
 storage: { cache: 32MB, writeBuffer: 16MB, dataSize: 16MB }

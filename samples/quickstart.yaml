@@ -12,6 +12,7 @@ deployment:
     - { role: business,  count: 2, cores: 2, memory: 1GB }
     - { role: slim,      count: 1, cores: 1, memory: 1GB }
 network: lan-10g
+costs: skylake-2ghz
 
 batching:
   maxTransactions: 20            # a business node admits about 25 in 10 ms, the longest time until a batch closes

@@ -11,6 +11,7 @@ deployment:
     - { role: validator, count: 5, cores: 4, memory: 1GB }
     - { role: business,  count: 1, cores: 4, memory: 1GB }
 network: lan-10g
+costs: skylake-2ghz
 
 batching:
   maxTransactions: 4

@@ -13,6 +13,7 @@ deployment:
     - { role: validator, count: 1, cores: 2, memory: 1GB, region: ap-northeast }
     - { role: business,  count: 2, cores: 2, memory: 1GB, region: eu-central }
 network: wan-3-regions
+costs: skylake-2ghz
 
 consensus:
   protocol: sequencer

@@ -8,6 +8,7 @@ deployment:
     - { role: validator, count: 3, cores: 2, memory: 1GB }
     - { role: business, cores: 2, memory: 1GB }
 network: lan-1g
+costs: skylake-2ghz
 consensus: { preVote: false }   # otherwise validator 3 would not even ask for votes
 workload:
   stages: [ { rate: 200/s, for: rest } ]

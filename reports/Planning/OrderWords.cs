@@ -138,7 +138,8 @@ public static class OrderWords
         };
         return $"{NumberFormat.Short(e.Workload.Accounts.Count)} accounts, transactions of {e.Workload.MeanSize}, "
             + $"{WorkloadWords.Contracts(e.Workload)}, {WorkloadWords.Queries(e.Workload)}, "
-            + $"{(e.Crypto.Scheme == SignatureScheme.None ? "no signatures" : $"{Scheme(e.Crypto.Scheme)} {checker}")}; {archives}";
+            + $"{(e.Crypto.Scheme == SignatureScheme.None ? "no signatures" : $"{Scheme(e.Crypto.Scheme)} {checker}")}; {archives}"
+            + string.Concat(CoreWords.Of(e).Select(cores => $"; every type of machine has {cores}"));
     }
 
     /// <summary>The figures of what a design buys that nobody has stated, by item.</summary>

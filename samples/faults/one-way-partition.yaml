@@ -4,6 +4,7 @@ name: one-way-partition
 warmup: 1s
 duration: 8s
 drain: 20s
+costs: skylake-2ghz
 deployment:
   containers:
     - { role: validator, count: 5, cores: 2, memory: 1GB }

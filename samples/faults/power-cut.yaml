@@ -10,6 +10,7 @@ deployment:
     - { role: business, cores: 2, memory: 1GB, region: hall }
     - { role: slim, cores: 2, memory: 1GB, region: hall }
 network: { default: { latency: 250us } }
+costs: skylake-2ghz
 simulation: { detail: full, segmentSize: 64KB }
 workload: { accounts: { count: 1K }, stages: [{ rate: 200/s, for: rest }] }
 safety: { liveness: on }

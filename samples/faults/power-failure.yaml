@@ -9,6 +9,7 @@ deployment:
     - { role: validator, count: 5, cores: 2, memory: 1GB, region: hall }
     - { role: business, cores: 2, memory: 1GB, region: hall }
 network: { default: { latency: 250us } }
+costs: skylake-2ghz
 storage: { sync: none }
 workload: { accounts: { count: 1K }, stages: [{ rate: 200/s, for: rest }] }
 faults:

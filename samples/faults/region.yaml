@@ -10,6 +10,7 @@ deployment:
     - { role: business, cores: 2, memory: 1GB, region: eu-central }
     - { role: validator, count: 2, cores: 2, memory: 1GB, region: eu-west }
 network: { default: { latency: 1ms } }
+costs: skylake-2ghz
 workload: { accounts: { count: 1K }, stages: [{ rate: 200/s, for: rest }] }
 faults:
   - { at: 3s, crash: eu-west, restartAfter: 2s }

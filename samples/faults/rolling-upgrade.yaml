@@ -10,6 +10,7 @@ deployment:
     - { role: business, cores: 2, memory: 1GB }
     - { role: slim, cores: 2, memory: 1GB }
 network: { default: { latency: 250us } }
+costs: skylake-2ghz
 simulation: { detail: full }
 live: { protocolVersion: 4 }
 workload: { accounts: { count: 1K }, stages: [{ rate: 200/s, for: rest }] }

@@ -9,6 +9,7 @@ deployment:
     - { role: validator, count: 5, cores: 2, memory: 1GB }
     - { role: business, cores: 2, memory: 1GB }
 network: { nic: 20Mbps, default: { latency: 250us }, chunk: 4MB, window: 16MB }
+costs: skylake-2ghz
 consensus: { electionTimeout: 150ms, preVote: false, dissemination: leader }
 batching: { maxTransactions: 10K, maxDelay: 1s }
 workload: { accounts: { count: 1K }, transactionSize: 2KB, stages: [{ rate: 200/s, for: rest }] }

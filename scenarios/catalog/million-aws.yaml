@@ -14,13 +14,19 @@ deployment:
     - { role: validator, host: machine-3, cores: 3, memory: 3072MB, storage: { writeBuffers: 1 } }
     - { role: validator, host: machine-4, cores: 3, memory: 3072MB, storage: { writeBuffers: 1 } }
     - { role: validator, host: machine-5, cores: 3, memory: 3072MB, storage: { writeBuffers: 1 } }
-    - { role: business, host: machine-1, cores: 45, memory: 11968MB, storage: { writeBuffers: 1 } }
-    - { role: business, host: machine-2, cores: 45, memory: 11968MB, storage: { writeBuffers: 1 } }
-    - { role: business, host: machine-3, cores: 45, memory: 11968MB, storage: { writeBuffers: 1 } }
-    - { role: business, host: machine-4, cores: 45, memory: 11968MB, storage: { writeBuffers: 1 } }
-    - { role: business, host: machine-5, cores: 45, memory: 11968MB, storage: { writeBuffers: 1 } }
-    - { role: slim, host: machine-6, cores: 8, memory: 2048MB, storage: { writeBuffer: 32MB, writeBuffers: 1 } }
-    - { role: slim, host: machine-7, cores: 8, memory: 2048MB, storage: { writeBuffer: 32MB, writeBuffers: 1 } }
+    - { role: business, host: machine-1, cores: 43, memory: 8GB, storage: { writeBuffers: 1 } }
+    - { role: business, host: machine-2, cores: 43, memory: 8GB, storage: { writeBuffers: 1 } }
+    - { role: business, host: machine-3, cores: 43, memory: 8GB, storage: { writeBuffers: 1 } }
+    - { role: business, host: machine-4, cores: 43, memory: 8GB, storage: { writeBuffers: 1 } }
+    - { role: business, host: machine-5, cores: 43, memory: 8GB, storage: { writeBuffers: 1 } }
+    - { role: slim, host: machine-1, cores: 2, memory: 2048MB,
+        volume: { size: 33915210MB, bandwidth: 830MB/s, syncLatency: { value: 2ms, range: [1.2ms, 4ms], source: the list },
+        readIops: 3.2K/s, readLatency: { value: 1.05ms, range: [800us, 1.8ms], source: the list }, queueDepth: 32 },
+        storage: { writeBuffer: 32MB, writeBuffers: 1 } }
+    - { role: slim, host: machine-2, cores: 2, memory: 2048MB,
+        volume: { size: 33915210MB, bandwidth: 830MB/s, syncLatency: { value: 2ms, range: [1.2ms, 4ms], source: the list },
+        readIops: 3.2K/s, readLatency: { value: 1.05ms, range: [800us, 1.8ms], source: the list }, queueDepth: 32 },
+        storage: { writeBuffer: 32MB, writeBuffers: 1 } }
   hosts:
     - { id: machine-1, machine: c7a.12xlarge, dataPath: "/mnt/data", cores: 48, memory: 87617MB, nic: 18.75Gbps,
         disk: { size: 62278MB, bandwidth: 1.195GB/s, syncLatency: { value: 2ms, range: [1.2ms, 4ms], source: the list }, readIops: 4.6K/s,
@@ -37,14 +43,6 @@ deployment:
     - { id: machine-5, machine: c7a.12xlarge, dataPath: "/mnt/data", cores: 48, memory: 87617MB, nic: 18.75Gbps,
         disk: { size: 62278MB, bandwidth: 1.195GB/s, syncLatency: { value: 2ms, range: [1.2ms, 4ms], source: the list }, readIops: 4.6K/s,
         readLatency: { value: 1.05ms, range: [800us, 1.8ms], source: the list }, queueDepth: 32 } }
-    - { id: machine-6, machine: c6in.2xlarge, dataPath: "/mnt/data", cores: 8, smtYield: { value: 0.6, range: [0.55, 0.7], source: guess },
-        memory: 14602MB, nic: 12.5Gbps,
-        disk: { size: 33915210MB, bandwidth: 781MB/s, syncLatency: { value: 2ms, range: [1.2ms, 4ms], source: the list }, readIops: 3K/s,
-        readLatency: { value: 1.05ms, range: [800us, 1.8ms], source: the list }, queueDepth: 32 } }
-    - { id: machine-7, machine: c6in.2xlarge, dataPath: "/mnt/data", cores: 8, smtYield: { value: 0.6, range: [0.55, 0.7], source: guess },
-        memory: 14602MB, nic: 12.5Gbps,
-        disk: { size: 33915210MB, bandwidth: 781MB/s, syncLatency: { value: 2ms, range: [1.2ms, 4ms], source: the list }, readIops: 3K/s,
-        readLatency: { value: 1.05ms, range: [800us, 1.8ms], source: the list }, queueDepth: 32 } }
     - { id: gateway-1, machine: c6in.2xlarge, cores: 8, smtYield: { value: 0.6, range: [0.55, 0.7], source: guess }, memory: 14602MB,
         nic: 12.5Gbps,
         disk: { size: 10738MB, bandwidth: 131MB/s, syncLatency: { value: 2ms, range: [1.2ms, 4ms], source: the list }, readIops: 3K/s,
@@ -58,7 +56,7 @@ deployment:
     - { name: prometheus, host: gateway-1, cores: 0.4, memory: 1GB }
     - { name: grafana, host: gateway-1, cores: 0.1, memory: 512MB }
     - { name: haproxy, host: gateway-2, cores: 2, memory: 512MB }
-network: { base: lan-10g, default: { bandwidth: 5Gbps }, window: 140MB }
+network: { base: lan-10g, default: { bandwidth: 5Gbps }, window: 130MB }
 consensus:
   quorum: majority
   electionTimeout: 120ms
@@ -82,4 +80,4 @@ thresholds:
   - lost == 0
   - committedTps >= 989612
   - finality.p95 < 200ms
-mempool: { maxBytes: 45MB }
+mempool: { maxBytes: 43MB }

@@ -36,7 +36,7 @@ storage:
   state: disk  # the source document keeps accounts in LevelDB, with a cache
   accountSize: { value: 125B, range: [64B, 500B], source: "guess: the source has no size of an account" }
 
-costs: unknown-disk
+costs: skylake-2ghz-ssd  # the production host of the owners has this kind of processor
 
 thresholds:
   - lost == 0

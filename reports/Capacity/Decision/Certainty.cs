@@ -49,6 +49,7 @@ internal static class Certainty
         Workload load = scenario.Workload;
         string[] choices =
         [
+            .. CoreWords.Of(scenario),
             $"{NumberFormat.Short(load.Accounts.Count)} accounts", $"transactions of {NumberFormat.Bytes(load.MeanSize.Bytes)}",
             scenario.Crypto.Scheme == SignatureScheme.None ? "no signatures" : $"{OrderWords.Scheme(scenario.Crypto.Scheme)} signatures",
             WorkloadWords.Contracts(load), WorkloadWords.Queries(load),

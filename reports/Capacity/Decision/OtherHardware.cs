@@ -19,7 +19,10 @@ internal static class OtherHardware
         if (view.Study.Search is not { } search || view.Subject is not { } subject || subject.Capacity.Tuned?.SustainedTps >= subject.Need)
             return "";
         string need = $"{NumberFormat.Count(subject.Need)} TPS";
-        return search switch
+        Plan? design = search.Order?.Design ?? search.Nearest;
+        bool hasOtherCores = design is not null
+            && !string.Equals(design.Experiment.Costs.Machine, subject.Capacity.Experiment.Costs.Machine, StringComparison.Ordinal);
+        string finding = search switch
         {
             { Order: { Qualifies: true } order } => $"{need} need other hardware: {Purchase(order.Design)}.",
             { Order: { } order } => $"No hardware was found that sustains {need} with a safe margin. The nearest design takes "
@@ -29,6 +32,7 @@ internal static class OtherHardware
             { First.Obstacle: { } obstacle } => $"No hardware was found for {need}: {obstacle.Formula}.",
             _ => $"No hardware was found for {need}.",
         };
+        return hasOtherCores ? $"{finding} That assumes the faster cores of the reference cost table (AMD EPYC)." : finding;
     }
 
     /// <summary>What the disks of the archives cost in a month for each day that they keep; 0 if they have no price.</summary>

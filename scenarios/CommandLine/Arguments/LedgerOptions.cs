@@ -14,7 +14,7 @@ internal sealed class LedgerOptions
     {
         Description = "Generates random designs, predicts the results of each, and then runs it live on this machine. The predictions " +
             "use no pilot (a short live run to fit CPU costs). Writes the measurements to the validation set DIR/ledger-SEED. Takes " +
-            "about half a minute for each design.",
+            "about a minute for each design.",
     };
 
     private readonly Option<string> _designs =

@@ -6,6 +6,9 @@ public static class ReferenceTables
     /// <summary>The name of the table that scenarios use by default.</summary>
     public const string Default = "reference";
 
+    /// <summary>The table with which new scenarios start. Unlike the default, it is as it was measured.</summary>
+    internal const string Measured = "skylake-2ghz";
+
     /// <summary>The names that a scenario can pin, such as <c>reference-0.3.0</c>. One of these tables equals the default.</summary>
     public static IEnumerable<string> Kept =>
         Catalog.BuiltIn.Parts("costs").Where(name => name.StartsWith($"{Default}-", StringComparison.Ordinal));

@@ -1,6 +1,6 @@
 # CPU time of each operation on one core, and speed of the disk. docs/reference/scenario-keys.md describes each cost.
-# Signatures, hashes, context switches and the disk were measured on the reference machine. All costs of the node come from one calibration
-# on another machine, which .ci/reference-costs has converted; see docs/internals/methods.md.
+# Signatures, hashes, context switches and the disk were measured on the reference machine. The costs of the node are converted from
+# another machine, and have not been checked on this one; see docs/internals/methods.md. `skylake-2ghz` is a table as it was measured.
 # Costs whose source begins with `guess` could not be measured. The disk belongs to a virtual machine, and its host caches it, so scenarios
 # for other machines must state the speed of their disks.
 name: reference

@@ -76,5 +76,5 @@ public class NamedCostsTests
         table, ReferenceCostLines.Of(GoldenFile.Read(RepositoryFolder.PathOf($"tests/Releases/{commit}/small.golden.json")))?.Name);
 
     private static Golden Of(string setting) =>
-        Golden.Of(SmallRun.Run, ScenarioReader.Read("quickstart", [setting]).ResolvedYaml) with { TraceHash = setting };
+        Golden.Of(SmallRun.Run, ScenarioReader.Read("quickstart", ["costs=reference", setting]).ResolvedYaml) with { TraceHash = setting };
 }

@@ -29,7 +29,8 @@ public sealed class DecisionTests
     [InlineData("a fast processor (AMD EPYC) and accounts of 8 bytes in memory", "storage.state=memory", "costs=unknown-disk")]
     [InlineData("a fast processor (AMD EPYC)", "costs=reference-0.3.0")]
     [InlineData("accounts of 8 bytes in memory", "storage.state=memory", "costs.machine=mine")]
-    [InlineData(null, "machine.coreSpeed=0.5")]
+    [InlineData(null, "costs=reference", "machine.coreSpeed=0.5")]
+    [InlineData(null, "costs=skylake-2ghz")]
     public void The_caveat_says_what_the_figures_at_best_assume_where_that_is_true(string? assumed, params string[] changes)
     {
         ExperimentDefinition best = ScenarioReader.Read("quickstart", changes).Experiment!;
@@ -39,6 +40,22 @@ public sealed class DecisionTests
         };
 
         Assert.Equal(assumed, FirstScreen.Of(View(study)).Caveat.TrimEnd('.').Split("“at best” assume ").ElementAtOrDefault(1));
+    }
+
+    [Theory]
+    [InlineData("baseline")]
+    [InlineData("option-a")]
+    [InlineData("option-b")]
+    [InlineData("option-c")]
+    public void The_caveat_of_an_option_names_the_processor_of_its_owners(string name)
+    {
+        ExperimentDefinition option = ScenarioReader.Read(name).Experiment!;
+        CapacityStudy study = Searched with
+        {
+            Scenarios = [.. Searched.Scenarios.Select(s => s with { Experiment = s.Experiment with { Costs = option.Costs } })],
+        };
+
+        Assert.Contains("the cores of the cost table skylake-2ghz", FirstScreen.Of(View(study)).Caveat, StringComparison.Ordinal);
     }
 
     [Fact]

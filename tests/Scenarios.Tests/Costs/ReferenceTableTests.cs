@@ -1,12 +1,9 @@
-using System.Globalization;
-using Aurigraph.Experiment;
 using Aurigraph.Scenarios.Costs;
 using Aurigraph.Tests.Support;
 using Aurigraph.Units;
 
 namespace Aurigraph.Scenarios.Tests.Costs;
 
-/// <summary>If one of these fails, renew the table with .ci/reference-costs.</summary>
 public sealed class ReferenceTableTests
 {
     private static readonly CostTableContent Reference = CostTableFile.Reference;
@@ -16,20 +13,35 @@ public sealed class ReferenceTableTests
         release => Assert.Contains(release, ReferenceTables.ReleasesWithSameCosts, StringComparer.Ordinal));
 
     [Fact]
-    public void Every_fitted_cost_of_the_node_comes_from_the_one_calibration_that_was_validated()
-    {
-        string file = Path.Combine(RepositoryFolder.Root, "scenarios", "validation", "holdout", "costs.yaml");
-        Assert.True(CostTableFile.TryRead(file, out CostTableContent? calibration, out _));
-        var measured = calibration.Costs.ToDictionary(cost => cost.Key, cost => cost.Value);
+    public void The_table_keeps_the_values_on_which_the_factors_of_users_rest() =>
+        Assert.Equal(Read("reference-0.4.0").Costs, Reference.Costs);
 
-        Assert.All(NodeCostKey.All.Where(key => key.Prior is not null && key.Payer != CostPayer.HostSystem), key =>
-        {
-            CostStatement stated = Reference.Costs.Single(cost => cost.Key == key.Name);
-            // Tables have three digits.
-            Assert.Equal(measured[key.Name] * FactorIn(stated.Source), stated.Value, tolerance: 0.005 * stated.Value);
-        });
+    [Fact]
+    public void The_measured_table_is_the_calibration_that_was_validated()
+    {
+        CostTableContent validated = Read(Path.Combine(RepositoryFolder.Root, "scenarios", "validation", "live", "costs.yaml"));
+        CostTableContent measured = Read(ReferenceTables.Measured);
+
+        Assert.Equal(validated.Costs, measured.Costs);
+        Assert.Equal(validated.MachineSpeed, measured.MachineSpeed);
+        Assert.Contains(measured.Version!, ReferenceTables.ReleasesWithSameCosts, StringComparer.Ordinal);
     }
 
-    private static double FactorIn(string? source) =>
-        source?.Split("; times ") is [_, var rest] ? double.Parse(rest.Split(' ')[0], CultureInfo.InvariantCulture) : 1;
+    [Theory]
+    [InlineData("skylake-2ghz", true)]
+    [InlineData("skylake-2ghz-ssd", true)]
+    [InlineData("unknown-disk", false)]
+    public void Factors_of_a_quick_calibration_get_a_warning_on_another_table(string table, bool warns)
+    {
+        ScenarioReading reading =
+            ScenarioReader.Read("quickstart", [$"costs={table}", "machine={coreSpeed: 0.8, cryptoSpeed: 0.9, uncertainty: 10%}"]);
+
+        Assert.Equal(warns, reading.Warnings.Any(warning => warning.Code is "costs.factors-of-reference"));
+    }
+
+    private static CostTableContent Read(string table)
+    {
+        Assert.True(CostTableFile.TryRead(table, out CostTableContent? content, out _));
+        return content;
+    }
 }

@@ -15,7 +15,7 @@ public sealed class KneeConfirmationTests : ILedgerWorlds
 {
     private const double Knee = 7_400;
 
-    private static readonly ScenarioReading Reading = ScenarioReader.Read("option-b", []);
+    private static readonly ScenarioReading Reading = ScenarioReader.Read("option-b", ["costs=unknown-disk"]);
 
     private readonly List<ExperimentDefinition> _live = [];
     private Bottleneck _projected = new("disk", "validator-container-1", 1);

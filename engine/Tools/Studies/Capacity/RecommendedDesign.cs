@@ -83,6 +83,15 @@ internal sealed class RecommendedDesign : IAsyncDisposable
         return DesignFile.Changed(scenario, [.. archive, .. clients]) ?? DesignFile.Changed(scenario, archive) ?? scenario;
     }
 
+    /// <summary>The table of the four options describes the old servers of their owners, and no machine on the list is one of those. A
+    /// table that the user has set on the command line or scaled stays.</summary>
+    private static LoadedScenario OnListedCores(LoadedScenario scenario)
+    {
+        bool isOfOwners = scenario.Experiment is { Costs.Name: "skylake-2ghz-ssd", Machine: { CoreSpeed: 1, CryptoSpeed: 1 } }
+            && !scenario.Overrides.Any(change => change.StartsWith("costs", StringComparison.Ordinal));
+        return (isOfOwners ? DesignFile.Changed(scenario, ["costs=unknown-disk"]) : null) ?? scenario;
+    }
+
     /// <summary>A run keeps its slot to its end. So unless a slot is spare, the search lets the first knees go first.</summary>
     private async Task<LoadedScenario?> GuessSubjectAsync(CancellationToken cancellation)
     {
@@ -104,7 +113,7 @@ internal sealed class RecommendedDesign : IAsyncDisposable
 
     private async Task<Outcome> SearchAsync(LoadedScenario subject, CancellationToken cancellation)
     {
-        LoadedScenario scenario = ForOrder(subject);
+        LoadedScenario scenario = ForOrder(OnListedCores(subject));
         var rules = new PlanRules
         {
             Survive = LossUnit.Host,

@@ -6,8 +6,8 @@ using static System.FormattableString;
 
 namespace Aurigraph.Studies.Confirming;
 
-/// <summary>A steady load for a design, as a simulation at full size and as a live run in slow motion. Its times are those of the
-/// design. Pure.</summary>
+/// <summary>A steady load for a design, as a simulation at full size and as a live run in slow motion. All times are at full
+/// speed. Pure.</summary>
 /// <param name="Design">The design.</param>
 /// <param name="Tps">The load at full speed; above 0.</param>
 /// <param name="Slowdown">The slowdown of the live run; at least 1.</param>
