@@ -34,7 +34,7 @@ internal sealed class ThreadGroups(string outer, string root)
     /// <summary>Takes a thread out of the quota of the thread that started it.</summary>
     public void Exempt(int thread) => Move(thread, outer);
 
-    /// <summary>Takes a thread out of all quotas, including those of its container and its host.</summary>
+    /// <summary>Frees a thread from every quota, so that neither its container nor its host limits it.</summary>
     public void Release(int thread) => Move(thread, root);
 
     /// <summary>Removes the quota of a thread that has ended, if it had one.</summary>
