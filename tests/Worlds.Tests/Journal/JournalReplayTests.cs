@@ -48,6 +48,22 @@ public sealed class JournalReplayTests
         Assert.Equal(2, told.Transactions.Rejections["unreachable"]);
     }
 
+    [Theory]
+    [InlineData(true, 3, 0)]
+    [InlineData(false, 0, 2)]
+    public void At_the_end_unanswered_transactions_are_in_flight_only_if_their_node_still_works(bool works, int inFlight, int rejected)
+    {
+        At(1);
+        _probe.On(new Submitted(Origin, new TransactionGroup([Ns(1), Ns(1), Ns(1)])));
+        _probe.On(new Admitted(Origin, 1));
+        if (!works)
+            Final(Closed(1, 1), 1.3);
+
+        Recorder told = Replay(end: 2);
+
+        Assert.Equal((inFlight, rejected), (told.Transactions.InFlight, told.Transactions.Rejected));
+    }
+
     [Fact]
     public void Transactions_that_find_their_node_dead_are_rejected_once()
     {

@@ -41,13 +41,19 @@ public sealed class JournalReplay(Recorder recorder, ReplayClock clock, VirtualT
         _incarnations[node] = _incarnations.GetValueOrDefault(node) + 1;
     }
 
-    /// <summary>Ends the replay. Transactions that were submitted but neither admitted nor rejected never reached their node and count as
+    /// <summary>Ends the replay. Some transactions may be neither admitted nor rejected. If their node is still working on earlier ones,
+    /// they wait for their signature checks, and are in flight as in a simulation. Otherwise they never reached it, and count as
     /// rejected.</summary>
     public void End(VirtualTime at)
     {
         clock.Now = FromStart(at);
-        foreach (NodeId node in _unanswered.Keys.ToArray())
-            RejectUnanswered(node);
+        foreach ((NodeId node, long waiting) in _unanswered.ToArray())
+        {
+            if (waiting > 0 && recorder.Transactions.InFlightOf(node) > 0)
+                Replay(new Admitted(node, checked((int)waiting)), at);
+            else
+                RejectUnanswered(node);
+        }
     }
 
     /// <summary>Replays the event of one record.</summary>
