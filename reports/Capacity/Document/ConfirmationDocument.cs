@@ -26,6 +26,9 @@ internal static class ConfirmationDocument
     {
         ["slowdown"] = run.Slowdown,
         ["seconds"] = run.Seconds,
+        ["nodes"] = run.Nodes,
+        ["youngStore"] = run.HasYoungStore,
+        ["kneeShare"] = run.KneeShare,
         ["machineSpeed"] = run.MachineSpeed,
         ["offeredTps"] = run.OfferedTps,
         ["committedTps"] = run.CommittedTps,

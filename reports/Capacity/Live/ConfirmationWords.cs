@@ -12,12 +12,6 @@ namespace Aurigraph.Reports.Capacity.Live;
 /// one.</summary>
 internal static class ConfirmationWords
 {
-    /// <summary>About this long after its start, RocksDB first merges its files under a full load.</summary>
-    private const double FirstMergeSeconds = 10;
-
-    /// <summary>Half of the room that the steady load leaves below the knee.</summary>
-    private const double NotableSpeedLoss = (1 - LiveConfirmation.SteadyShare) / 2;
-
     /// <summary>The projected and the live figure of each scenario; empty for a study without live runs.</summary>
     public static IEnumerable<Fact> Of(StudyView view) => view.Scenarios.Where(s => s.Capacity.Confirmation is not null)
         .SelectMany(s => Of(s.Capacity.Confirmation!, s.Capacity.Experiment, s.Label));
@@ -27,7 +21,7 @@ internal static class ConfirmationWords
         string outcome = confirmation.Confirms ? "confirmed" : "unconfirmed";
         if (confirmation.Overload is not { } run)
             return [new Fact(outcome, $"{label}: {confirmation.Obstacle}")];
-        string[] sentences = [Overload(run, design), confirmation.Obstacle ?? Steady(confirmation.Steady!, run), .. Limits(run, design)];
+        string[] sentences = [Overload(run, design), confirmation.Obstacle ?? Steady(confirmation.Steady!), .. Limits(run, design)];
         return [new Fact("projected", Projected(run, label)), new Fact(outcome, string.Join(' ', sentences))];
     }
 
@@ -41,7 +35,9 @@ internal static class ConfirmationWords
 
     private static string Overload(ConfirmingRun run, ExperimentDefinition design)
     {
-        string nodes = NumberFormat.Plural(design.Deployment.AllNodes.Count(), "real node");
+        int all = design.Deployment.AllNodes.Count();
+        string nodes = run.Nodes == all ? NumberFormat.Plural(all, "real node")
+            : $"a slice with {NumberFormat.Count(run.Nodes)} of the {NumberFormat.Count(all)} nodes";
         string pace = run.Slowdown > 1 ? $"in slow motion ({nodes}, {NumberFormat.Count(run.Slowdown)} times slower)"
             : $"at full speed ({nodes})";
         string limit = run.HasSameBottleneck ? "with the same bottleneck" : $"but with another bottleneck: {LossCause.Use(run.Bottleneck)}";
@@ -49,25 +45,25 @@ internal static class ConfirmationWords
             + $"The projection is {NumberFormat.Percent(Math.Abs(run.Error))} too {(run.Error > 0 ? "high" : "low")}.";
     }
 
-    private static string Steady(ConfirmingRun run, ConfirmingRun overload)
+    private static string Steady(ConfirmingRun run)
     {
-        string load = $"{LoadWords.About(run.OfferedTps)} TPS, which is {NumberFormat.Percent(LiveConfirmation.SteadyShare)} of the "
+        string load = $"{LoadWords.About(run.OfferedTps)} TPS, which is {NumberFormat.Percent(run.KneeShare)} of the "
             + "highest load with these cores";
+        string doubt = run.DecidesSteadyLoad ? "" : " The machine kept changing its speed, so try again when it is quieter.";
         if (run.IsSustained)
-            return $"The nodes sustained {load}.";
+            return $"The nodes sustained {load}.{doubt}";
         string failure = run.RejectedShare > LoadShares.RefusedMax ? $"rejected {NumberFormat.Percent(run.RejectedShare)}"
             : $"committed {NumberFormat.Percent(run.CommittedTps / run.OfferedTps)}";
-        // The load was chosen for the speed that the machine had during the overload.
-        double lostSpeed = 1 - (run.MachineSpeed / overload.MachineSpeed);
-        string slowed = lostSpeed >= NotableSpeedLoss && run.Bottleneck.Resource is "cpu"
-            ? $" The machine had become {NumberFormat.Percent(lostSpeed)} slower by then, so try again." : "";
-        return $"The nodes did not sustain {load}: they {failure} of it.{slowed}";
+        return $"The nodes did not sustain {load}: they {failure} of it.{doubt}";
     }
 
     private static IEnumerable<string> Limits(ConfirmingRun run, ExperimentDefinition design)
     {
-        if (design.Storage.IsOnDisk && run.Seconds < FirstMergeSeconds)
-            yield return $"The runs cover {NumberFormat.Seconds(run.Seconds)} of the design’s time, before the store merges its files.";
+        if (run.HasYoungStore)
+        {
+            yield return $"The runs cover only {NumberFormat.Seconds(run.Seconds)} of the design’s time. "
+                + "The store becomes slower once it merges its files.";
+        }
         if (design.Costs.MachineSpeed is null && run.ProjectedBottleneck.Resource is "cpu" or "apply")
             yield return "The cost table states no `machineSpeed`, so the projection for this machine is rough; use one from `calibrate`.";
         foreach (string gap in run.Gaps)

@@ -41,7 +41,7 @@ internal static class ThroughputBars
         ? StudyView.Sustained(scenario.Capacity) / (1 + run.Error) : 0;
 
     /// <summary>Draws a triangle that points down at a place.</summary>
-    private static void MarkLive(SvgCanvas canvas, double x, double y) => canvas.Polygon("best", [(x, y), (x - 5, y - 8), (x + 5, y - 8)]);
+    private static void MarkLive(SvgCanvas canvas, double x, double y) => canvas.Polygon("f6", [(x, y), (x - 5, y - 8), (x + 5, y - 8)]);
 
     private static string Described(ScenarioView scenario) =>
         $"{scenario.Label} {LoadWords.About(StudyView.Sustained(scenario.Capacity))} TPS as written"

@@ -6,7 +6,7 @@ using Aurigraph.Units;
 
 namespace Aurigraph.Reports.Comparison.Builds;
 
-/// <summary>Compares the live runs of this build with those of another. Pure.</summary>
+/// <summary>Compares the live runs of two builds. Pure.</summary>
 /// <param name="Program">The other build, as the user named it.</param>
 /// <param name="Runs">The runs in their order; at least two of each build.</param>
 /// <param name="Rules">The changes that the user does not accept. They have passed <see cref="Check"/>.</param>

@@ -126,7 +126,7 @@ internal static class CapacityCommand
     {
         string besideReport = Path.GetFullPath(Path.Combine(folder, ".."));
         var worlds = new LedgerWorlds(besideReport, display, stop);
-        return new KneeConfirmation(worlds, SlowMotion.SpeedNow, display.Say).AddTo(study, scenarios);
+        return new KneeConfirmation(worlds, SlowMotion.SpeedNow, display.Say) { RunsWhole = study.IsThorough }.AddTo(study, scenarios);
     }
 
     /// <summary>Prints which conditions fail: the verdict on a scenario, or what the user requires of its figures.</summary>

@@ -37,7 +37,7 @@ internal static class RunPlanning
         return isLong || Accepts(chosen) ? chosen : null;
     }
 
-    /// <summary>Prints the warning of an overload now, and adds it to those of the result. Two builds may well be compared under
+    /// <summary>Prints the warning of an overload now, and adds it to the result. Two builds may well be compared under
     /// overload, and emulated hardware keeps the nodes from taking the whole load.</summary>
     private static LoadedScenario WithOverload(LoadedScenario scenario, RunRequest request)
     {

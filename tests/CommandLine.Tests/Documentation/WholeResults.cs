@@ -62,7 +62,7 @@ internal static class WholeResults
         {
             Slowdown = 2, Seconds = 1, MachineSpeed = 1, OfferedTps = 2, CommittedTps = 1, IsSustained = true, BlindTps = 1,
             ProjectedTps = 1, Bottleneck = SampleResult.Result.Bottleneck, ProjectedBottleneck = SampleResult.Result.Bottleneck,
-            HasSameBottleneck = true,
+            HasSameBottleneck = true, Nodes = 1, KneeShare = 1,
         };
         study = study with
         {

@@ -150,6 +150,9 @@ public sealed record StoreModel
     /// <summary>A checkpoint begins early after this many transactions, because their changes fill half of the write buffers.</summary>
     public double CheckpointTransactionsMax { get; init; } = double.PositiveInfinity;
 
+    /// <summary>How many transactions fill level 0 with accounts, so that its files are merged; 0 unless accounts are on disk.</summary>
+    public double TransactionsPerMerge { get; init; }
+
     /// <summary>Bytes written to files per byte of state, without the store's own log.</summary>
     public double WriteAmplification => FlushedPerByte + MergedPerByte;
 
@@ -304,6 +307,8 @@ public sealed record StoreModel
             ReadThreads = experiment.Workload.Mix is null ? 0 : Math.Max(1, costs.StoreReadAhead),
             Parallelism = Math.Max(1, Math.Min(experiment.ApplyParallelism, Math.Min(container.WholeCores, container.Threads))),
             Touched = looksUp ? touched : null,
+            TransactionsPerMerge = looksUp && costs.StoreReadsPerTransaction * written is > 0 and var writes
+                ? LeveledTree.Level0Files * flush / (entry + BufferEntryBytes) / writes : 0,
             Pages = pages,
             Whole = whole,
             CheckpointTransactionsMax = whole is not null ? double.PositiveInfinity

@@ -81,7 +81,7 @@ public sealed class ProjectedScenario(LoadedScenario scenario, string costs, int
         .. Experiment.Live.EmulateNetwork ? ["live.emulateNetwork=true"] : Loopback(), .. Hosts?.Changes() ?? OneHost(), .. Placement(),
     ];
 
-    /// <summary>Emulated hardware stands for the design itself, so only its cores are those of this machine. The disks stay those of the
+    /// <summary>Emulated hardware stands for the design itself, so only its cores come from this machine. The disks come from the
     /// scenario's own cost table, and what the kernel does for them counts against no budget.</summary>
     private string[] AtFullSize()
     {

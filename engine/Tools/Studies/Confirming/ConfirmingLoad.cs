@@ -19,6 +19,17 @@ internal sealed record ConfirmingLoad(ExperimentDefinition Design, double Tps, d
     private const double WindowSecondsMax = 12;
     private const int BatchesMin = 30;
 
+    /// <summary>Two loads of this length leave a quarter of ten minutes for simulations, and for starting and checking nodes.</summary>
+    private const double RealSecondsMax = 220;
+
+    /// <summary>The time from one merge of the state store to the next at the knee; 0 if no accounts are on disk.</summary>
+    public double MergeSeconds { get; init; }
+
+    /// <summary>Whether the load ends before the store has settled. A new store has each account in one place and nothing to merge, so
+    /// it is faster than it will ever be again. If time allows, the warm-up lasts until the first merge, and the window at least half the
+    /// way to the second.</summary>
+    public bool HasYoungStore => 1.5 * MergeSeconds * Slowdown > RealSecondsMax;
+
     /// <summary>How long the load of the live run takes.</summary>
     public Duration RealTime => (Warmup + Window) * Slowdown;
 
@@ -36,10 +47,14 @@ internal sealed record ConfirmingLoad(ExperimentDefinition Design, double Tps, d
 
     private double BatchSeconds => (Design.Batching.MaxDelay + Design.Consensus.AppendDelay).Seconds;
 
-    private Duration Window =>
-        Rounded(Math.Max(BatchesMin * BatchSeconds, Math.Clamp(RealWindowSeconds / Slowdown, WindowSecondsMin, WindowSecondsMax)));
+    private double SettlingSeconds => HasYoungStore ? 0 : MergeSeconds;
 
-    private Duration Warmup => Rounded(Math.Max(Window.Seconds / 2, RealWarmupSeconds / Slowdown));
+    private Duration Window => Longest(
+        Math.Min(SettlingSeconds, (RealSecondsMax / Slowdown) - SettlingSeconds),
+        BatchesMin * BatchSeconds,
+        Math.Clamp(RealWindowSeconds / Slowdown, WindowSecondsMin, WindowSecondsMax));
+
+    private Duration Warmup => Longest(SettlingSeconds, Window.Seconds / 2, RealWarmupSeconds / Slowdown);
 
     /// <summary>Whether a run of this load kept up. The end of a short window may cut off one batch.</summary>
     public bool IsSustained(Throughput run) => run.Rejected <= LoadShares.RefusedMax * run.Submitted
@@ -55,5 +70,5 @@ internal sealed record ConfirmingLoad(ExperimentDefinition Design, double Tps, d
             .Contains(place.Split(' ')[^1], StringComparer.Ordinal))
         .Select(c => c.Role);
 
-    private static Duration Rounded(double seconds) => Duration.FromMilliseconds(Math.Ceiling(seconds * 1e3));
+    private static Duration Longest(params double[] seconds) => Duration.FromMilliseconds(Math.Ceiling(seconds.Max() * 1e3));
 }

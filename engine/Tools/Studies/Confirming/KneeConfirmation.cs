@@ -21,6 +21,17 @@ public sealed class KneeConfirmation(ILedgerWorlds worlds, Func<double> machineS
     /// <summary>Enough for an overload even if the machine speeds up, or the projection is far too low.</summary>
     private const double OverloadShare = 2;
 
+    /// <summary>The whole design says more, so a slice must at least halve the slowdown.</summary>
+    private const double SliceGainMin = 2;
+
+    private const int SteadyRunsMax = 3;
+
+    /// <summary>Whether all nodes of a design run, even if a slice of it would do.</summary>
+    public bool RunsWhole { get; init; }
+
+    /// <summary>The cores of this machine.</summary>
+    internal int Cores { get; init; } = Environment.ProcessorCount;
+
     /// <summary>Returns the study with a confirmation for each knee. It is partial if the user cancels a run.</summary>
     /// <param name="study">The study.</param>
     /// <param name="scenarios">Its scenarios.</param>
@@ -49,22 +60,15 @@ public sealed class KneeConfirmation(ILedgerWorlds worlds, Func<double> machineS
     /// <exception cref="OperationCanceledException">A run was cancelled.</exception>
     internal LiveConfirmation Confirm(LoadedScenario scenario, double knee)
     {
-        ExperimentDefinition design = scenario.Experiment;
-        double speed = machineSpeed();
-        var load = new ConfirmingLoad(design, OverloadShare * KneeAt(design, knee, speed), Slowdown: 1);
-        // A shared machine can be much slower under load than while idle. A cost table states its speed under load.
-        double slowest = Math.Min(speed, design.Costs.MachineSpeed ?? speed);
-        load = load with { Slowdown = SlowMotion.Factor(SlowMotion.AtSpeed(load.Simulated, slowest), Environment.ProcessorCount) };
+        (LoadedScenario running, ConfirmingLoad load) = Prepare(scenario, knee);
         string pace = load.Slowdown > 1 ? Invariant($"{load.Slowdown} times slower") : "at full speed";
-        say($"{design.Name}: {NumberFormat.Plural(design.Deployment.AllNodes.Count(), "real node")} run twice, {pace}. "
-            + $"Their loads take {NumberFormat.Span(2 * load.RealTime.Seconds)}.");
+        say($"{scenario.Experiment.Name}: {NumberFormat.Plural(running.Experiment.Deployment.AllNodes.Count(), "real node")} run twice, "
+            + $"{pace}. Their loads take {NumberFormat.Span(2 * load.RealTime.Seconds)}.");
         ConfirmingRun? overload = null;
         try
         {
-            overload = Compare(scenario, load, mayRepeat: true);
-            double steadyTps = LiveConfirmation.SteadyShare * KneeAt(design, knee, overload.MachineSpeed);
-            ConfirmingRun steady = Compare(scenario, load with { Tps = steadyTps, Slowdown = overload.Slowdown }, mayRepeat: true);
-            return new LiveConfirmation { Overload = overload, Steady = steady };
+            overload = Compare(running, load, knee, mayRepeat: true);
+            return new LiveConfirmation { Overload = overload, Steady = RunBelowKnee(running, load, knee, overload) };
         }
         catch (PredictionException problem)
         {
@@ -72,12 +76,73 @@ public sealed class KneeConfirmation(ILedgerWorlds worlds, Func<double> machineS
         }
     }
 
+    /// <summary>Chooses the overload, and whether the whole design or a slice gets it.</summary>
+    private (LoadedScenario Running, ConfirmingLoad Load) Prepare(LoadedScenario scenario, double knee)
+    {
+        ExperimentDefinition design = scenario.Experiment;
+        double speed = machineSpeed();
+        double kneeHere = KneeAt(design, knee, speed);
+        var load = new ConfirmingLoad(design, OverloadShare * kneeHere, Slowdown: 1)
+        {
+            MergeSeconds = TransactionsPerMerge(design) / kneeHere,
+        };
+        // A shared machine can be much slower under load than while idle. A cost table states its speed under load.
+        double slowest = Math.Min(speed, design.Costs.MachineSpeed ?? speed);
+        ExperimentDefinition Here(LoadedScenario part) => SlowMotion.AtSpeed((load with { Design = part.Experiment }).Simulated, slowest);
+        LoadedScenario running = RunsWhole ? scenario : SliceOrWhole(scenario, Here);
+        return (running, load with { Slowdown = SlowMotion.Factor(Here(running), Cores) });
+    }
+
+    /// <summary>Formulas suggest a slice. Only if its simulation disagrees is each step towards it simulated too.</summary>
+    /// <param name="whole">The design.</param>
+    /// <param name="overloaded">Gives a design the overload, and the cores of this machine.</param>
+    private LoadedScenario SliceOrWhole(LoadedScenario whole, Func<LoadedScenario, ExperimentDefinition> overloaded)
+    {
+        bool SavesTime(LoadedScenario part) =>
+            SliceGainMin * SlowMotion.Factor(overloaded(part), Cores) <= SlowMotion.Factor(overloaded(whole), Cores);
+        double Committed(LoadedScenario part) => worlds.Project(part with { Experiment = overloaded(part) }).Throughput.CommittedTps;
+
+        LoadedScenario slice = DesignSlice.Of(whole, isAlike: _ => true);
+        if (!SavesTime(slice))
+            return whole;
+        double ofWhole = Committed(whole);
+        bool IsAlike(LoadedScenario part) => Math.Abs((Committed(part) / ofWhole) - 1) <= DesignSlice.DifferenceMax;
+        slice = IsAlike(slice) ? slice : DesignSlice.Of(whole, IsAlike);
+        return SavesTime(slice) ? slice : whole;
+    }
+
+    /// <summary>The store that counts is in the limiting container, or else in a validator.</summary>
+    private static double TransactionsPerMerge(ExperimentDefinition design)
+    {
+        IReadOnlyList<Container> all = design.Deployment.Containers;
+        string place = CeilingLadder.Of(design) is [var limit, ..] ? limit.Where : "";
+        Container limiting = all.FirstOrDefault(c => place.StartsWith(c.Id, StringComparison.Ordinal))
+            ?? all.First(c => c.Role == NodeRole.Validator);
+        return StoreModel.Of(design, limiting).TransactionsPerMerge;
+    }
+
+    /// <summary>Each load is chosen for the speed that the machine had in the run before it.</summary>
+    private ConfirmingRun RunBelowKnee(LoadedScenario running, ConfirmingLoad load, double knee, ConfirmingRun overload)
+    {
+        ConfirmingRun last = overload;
+        for (int attempt = 1; ; attempt++)
+        {
+            double tps = LiveConfirmation.SteadyShare * KneeAt(load.Design, knee, last.MachineSpeed);
+            last = Compare(running, load with { Tps = tps, Slowdown = last.Slowdown }, knee, mayRepeat: true);
+            if (last.DecidesSteadyLoad || attempt == SteadyRunsMax)
+                return last;
+            say($"The machine changed its speed, so that load was {NumberFormat.Percent(last.KneeShare)} of the highest one. "
+                + "The run is repeated.");
+        }
+    }
+
     /// <summary>The knee moves with the lowest ceiling, so a design that its disks limit keeps it on other cores.</summary>
     private static double KneeAt(ExperimentDefinition design, double knee, double speed) =>
         knee * ((CeilingLadder.Lowest(SlowMotion.AtSpeed(design, speed))?.Tps / CeilingLadder.Lowest(design)?.Tps) ?? 1);
 
-    /// <summary>A void run is repeated once, twice as slowly. Its error has no part in that choice.</summary>
-    private ConfirmingRun Compare(LoadedScenario scenario, ConfirmingLoad load, bool mayRepeat)
+    /// <summary>Runs a scenario live, which may be a slice, and simulates the whole design. A void run is repeated once, twice as
+    /// slowly. Its error has no part in that choice.</summary>
+    private ConfirmingRun Compare(LoadedScenario scenario, ConfirmingLoad load, double knee, bool mayRepeat)
     {
         RunResult blind = worlds.Project(scenario with { Experiment = load.Simulated });
         RunResult live = Measure(scenario, load);
@@ -88,7 +153,7 @@ public sealed class KneeConfirmation(ILedgerWorlds worlds, Func<double> machineS
                 throw new PredictionException($"The run is void. {invalid.Text}");
             ConfirmingLoad slower = load with { Slowdown = 2 * load.Slowdown };
             say($"The run is void, so it is repeated twice as slowly. Its load takes {NumberFormat.Span(slower.RealTime.Seconds)}.");
-            return Compare(scenario, slower, mayRepeat: false);
+            return Compare(scenario, slower, knee, mayRepeat: false);
         }
         if (live is not { MachineSpeed.Relative: var speed, Throughput.CommittedTps: > 0 })
             throw new PredictionException("The real nodes committed nothing.");
@@ -99,7 +164,10 @@ public sealed class KneeConfirmation(ILedgerWorlds worlds, Func<double> machineS
         {
             Slowdown = load.Slowdown,
             Seconds = load.RealTime.Seconds / load.Slowdown,
+            Nodes = scenario.Experiment.Deployment.AllNodes.Count(),
+            HasYoungStore = load.HasYoungStore,
             MachineSpeed = speed,
+            KneeShare = load.Tps / KneeAt(load.Design, knee, speed),
             OfferedTps = load.Tps,
             CommittedTps = live.Throughput.CommittedTps * load.Slowdown,
             RejectedShare = (double)live.Throughput.Rejected / Math.Max(1, live.Throughput.Submitted),

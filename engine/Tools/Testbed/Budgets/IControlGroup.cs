@@ -19,7 +19,7 @@ internal interface IControlGroup
     /// <summary>Limits its single threads; null if this version of control groups does not.</summary>
     ThreadGroups? Threads { get; }
 
-    /// <summary>Changes its CPU quota, in cores. The quota of a group must never exceed that of the group around it.</summary>
+    /// <summary>Changes its CPU quota, in cores. The quota of a group must never exceed the quota of the group around it.</summary>
     void SetCores(double cores);
 
     /// <summary>Removes the group. All its processes must have ended.</summary>

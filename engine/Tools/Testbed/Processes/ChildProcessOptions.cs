@@ -16,7 +16,7 @@ internal sealed record ChildProcessOptions
     /// <summary>Its container, which sizes the runtime; null for the smallest size.</summary>
     public Container? Container { get; init; }
 
-    /// <summary>The number of cores that its runtime is told to start threads for; null for those of this machine.</summary>
+    /// <summary>The number of cores that its runtime is told to start threads for; null for the cores of this machine.</summary>
     public int? Processors { get; init; }
 
     /// <summary>The whole command that starts it.</summary>

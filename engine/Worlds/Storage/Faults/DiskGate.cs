@@ -24,7 +24,7 @@ public sealed class DiskGate
     /// <summary>Times the writes; null if they cannot be slowed down.</summary>
     public TimeProvider? Clock { get; init; }
 
-    /// <summary>Gives requests the times of the scenario's disk; null to leave them those of the real one.</summary>
+    /// <summary>Gives requests the times of the scenario's disk; null to leave the real disk's times.</summary>
     public IEmulatedDisk? Emulated { get; init; }
 
     /// <summary>How long each reading thread has waited for the disk, in nanoseconds. New threads are added at the end.</summary>
