@@ -59,7 +59,8 @@ public sealed class KneeConfirmationTests : ILedgerWorlds
 
         string text = ConfirmationWords.Of(runs, Reading.Experiment!, "Option B").Single(fact => fact.Name is "unconfirmed").Text;
 
-        Assert.Contains("110 % of the highest load with these cores: they rejected 12 % of it. The machine", text, StringComparison.Ordinal);
+        Assert.Contains("110 % of the highest load with these cores: they rejected 12 % of it. The machine", text,
+            StringComparison.Ordinal);
     }
 
     [Fact]
@@ -91,7 +92,8 @@ public sealed class KneeConfirmationTests : ILedgerWorlds
         LiveConfirmation runs = Confirm(runsWhole: true);
 
         Assert.Equal(51, runs.Overload!.Nodes);
-        Assert.Contains("The store becomes slower", ConfirmationWords.Of(runs, Reading.Experiment!, "").Last().Text, StringComparison.Ordinal);
+        Assert.Contains("The store becomes slower", ConfirmationWords.Of(runs, Reading.Experiment!, "").Last().Text,
+            StringComparison.Ordinal);
     }
 
     [Fact]
