@@ -1,7 +1,11 @@
+using System.Globalization;
 using System.Text.Json;
 using Aurigraph.CommandLine.Tests.Running;
+using Aurigraph.Experiment;
 using Aurigraph.Runs.Tests;
+using Aurigraph.Scenarios;
 using Aurigraph.Testbed.Budgets;
+using Aurigraph.Testbed.Systems;
 using Aurigraph.Tests.Support;
 
 namespace Aurigraph.CommandLine.Tests.Live;
@@ -54,6 +58,19 @@ public sealed class EmulatedHardwareTests : IDisposable
     private double CommittedTps => Summary.GetProperty("throughput").GetProperty("committedTps").GetDouble();
 
     public void Dispose() => _folder.Dispose();
+
+    [Requires(typeof(EmulatedHardwareTests))]
+    public void Emulated_containers_start_without_their_quota_of_cores()
+    {
+        Deployment deployment = ScenarioReader.Read("baseline", ["deployment.containers[0].cores=0.1"]).Experiment!.Deployment;
+
+        using var budgets = new ContainerBudgets(deployment, 1, isolated: true, machineCores: 2, SystemCalls.Current, emulates: true);
+
+        long Read(string file) => long.Parse(
+            File.ReadAllText(budgets.Containers["validator-container-1"].Folders.Select(f => Path.Combine(f, file)).First(File.Exists)),
+            CultureInfo.InvariantCulture);
+        Assert.NotInRange(Read("cpu.cfs_quota_us"), 0, Environment.ProcessorCount * Read("cpu.cfs_period_us"));
+    }
 
     [Fact]
     public async Task A_slowed_disk_limits_real_nodes_as_it_limits_simulated_ones()

@@ -63,7 +63,7 @@ public sealed class KneeConfirmation(ILedgerWorlds worlds, Func<double> machineS
         (LoadedScenario running, ConfirmingLoad load) = Prepare(scenario, knee);
         string pace = load.Slowdown > 1 ? Invariant($"{load.Slowdown} times slower") : "at full speed";
         say($"{scenario.Experiment.Name}: {NumberFormat.Plural(running.Experiment.Deployment.AllNodes.Count(), "real node")} run twice, "
-            + $"{pace}. Their loads take {NumberFormat.Span(2 * load.RealTime.Seconds)}.");
+            + $"{pace}. Their loads take {NumberFormat.Span(2 * load.RealTime.Seconds)}. The first load is an overload.");
         ConfirmingRun? overload = null;
         try
         {
@@ -128,6 +128,8 @@ public sealed class KneeConfirmation(ILedgerWorlds worlds, Func<double> machineS
         for (int attempt = 1; ; attempt++)
         {
             double tps = LiveConfirmation.SteadyShare * KneeAt(load.Design, knee, last.MachineSpeed);
+            say($"The nodes committed {NumberFormat.Short(last.CommittedTps)} TPS. They now start again, to sustain "
+                + $"{NumberFormat.Short(tps)} TPS.");
             last = Compare(running, load with { Tps = tps, Slowdown = last.Slowdown }, knee, mayRepeat: true);
             if (last.DecidesSteadyLoad || attempt == SteadyRunsMax)
                 return last;

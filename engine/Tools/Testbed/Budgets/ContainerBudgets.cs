@@ -23,7 +23,8 @@ internal sealed class ContainerBudgets : IDisposable
     /// <param name="isolated">Whether containers have their own processes. Otherwise nothing can be limited.</param>
     /// <param name="machineCores">Number of cores of this machine.</param>
     /// <param name="system">The operating system.</param>
-    /// <param name="emulates">Whether the containers of a host also share a group, whose quota the emulation sets later.</param>
+    /// <param name="emulates">Whether the emulation sets the quotas once the nodes have started. The containers of a host then also share a
+    /// group.</param>
     public ContainerBudgets(
         Deployment deployment, double coreShare, bool isolated, int machineCores, SystemCalls system, bool emulates = false)
     {
@@ -47,7 +48,8 @@ internal sealed class ContainerBudgets : IDisposable
                         _hosts[host] = groups.Make(outer, UnlimitedCores, memory: null);
                 }
                 _groups[container.Id] = groups.Make(
-                    Path.Join(outer, $"aurigraph-{Environment.ProcessId}-{container.Id}"), container.Cores * coreShare,
+                    Path.Join(outer, $"aurigraph-{Environment.ProcessId}-{container.Id}"),
+                    emulates ? UnlimitedCores : container.Cores * coreShare,
                     deployment.OnMemoryLimit == MemoryLimitAction.Kill ? container.Memory : null);
             }
         }

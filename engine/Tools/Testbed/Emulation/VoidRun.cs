@@ -35,7 +35,10 @@ internal sealed record VoidRun(bool IsOverloaded, Bottleneck Budget)
         {
             const string Remedy = "Use a larger --slowdown.";
             if (Budget.Utilisation > UseMax)
-                return $"{Budget.Where} used {NumberFormat.Percent(Budget.Utilisation)} of a budget that was not enforced.";
+            {
+                return $"{Budget.Where} used {NumberFormat.Percent(Budget.Utilisation)} of a budget that was not enforced. "
+                    + "Limiting CPU time usually needs root.";
+            }
             if (UnsentShare > UnsentShareMax)
                 return $"The load driver did not send {NumberFormat.Percent(UnsentShare)} of the load. {Remedy}";
             if (!IsOverloaded || Budget.Utilisation >= Math.Max(LoadShares.Saturated, MachineShare))
