@@ -54,6 +54,26 @@ public sealed class QuotedErrorsTests
                select Invariant($"| {error.Metric.Words} | {coverage.Inside} of {coverage.Rows} | {coverage.MedianSpan:0.0} times |"),
         ]);
 
+    [Fact]
+    public void The_manual_tests_finality_and_its_intervals_on_further_busy_designs()
+    {
+        IReadOnlyList<PredictedRow> busy = new LedgerFolder(RepositoryFolder.PathOf("scenarios/validation/busy")).Rows();
+        static bool IsClose(double? ratio) => ratio is >= 1 / 1.5 and <= 1.5;
+
+        new ReferencePage("docs/trust/accuracy.md").HasPart("busy",
+        [
+            "| figure | bias | worst error | within a factor of 1.5 | the same at the measured speed | inside the 90 % interval |",
+            "| --- | ---: | ---: | ---: | ---: | ---: |",
+            .. from metric in new[] { LedgerMetric.P50, LedgerMetric.P95 }
+               let error = ErrorOf(metric, busy)
+               let rows = busy.Select(r => r.Row).Where(row => row.Metric == metric.Path).ToList()
+               let blind = rows.Count(row => IsClose(row.Projected / row.Measured))
+               let corrected = rows.Count(row => IsClose(row.Corrected / row.Measured))
+               select Invariant($"| {metric.Words} | {Signed(error.Bias)} | {Signed(error.Worst)} | {blind} of {rows.Count} | ")
+                   + Invariant($"{corrected} of {rows.Count} | {error.Within(ErrorOf(metric, Rows))!.Inside} of {rows.Count} |"),
+        ]);
+    }
+
     private static string Line(LedgerMetric metric, string kind, Func<MeasuredRow, bool> counts)
     {
         PredictedRow[] rows = [.. Rows.Where(r => counts(r.Row))];

@@ -14,7 +14,9 @@ public sealed record FinalityWork(double Share, bool IsNearLimit)
     /// A guess, chosen with the shipped ledger in view.</summary>
     private const double DelaysMs = 30;
 
-    private const double NearLimit = 0.7;
+    /// <summary>A round figure below the lowest use at which designs of scenarios/validation/busy had queues.</summary>
+    private const double NearLimit = 0.6;
+
     private const double ShareMin = 0.001;
     private const double UtilisationMax = 0.98;
     private const double Nothing = 1e-9;

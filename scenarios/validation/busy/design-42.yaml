@@ -1,0 +1,25 @@
+schema: aurigraph.sim/1
+name: design-42
+seed: 42
+warmup: 16s
+duration: 10s
+drain: 3s
+deployment:
+  hosts: [{ id: here, cores: 2, memory: 25273MB }]
+  containers:
+    - { role: validator, count: 1, nodes: 7, cores: 2, memory: 2GB, host: here, cpuLimit: quota }
+    - { role: business, count: 1, nodes: 2, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
+    - { role: slim, count: 1, nodes: 1, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
+network: { nic: 25Gbps, default: { latency: 5ms }, local: { latency: 5ms, bandwidth: 25Gbps } }
+consensus: { electionTimeout: 2s, heartbeat: 50ms, dissemination: leader }
+batching: { maxDelay: 22ms }
+storage: { state: memory, cache: 32MB, writeBuffer: 64MB, checkpointInterval: 4s, nonces: ordered }
+crypto: { scheme: ed25519 }
+costs: costs.yaml
+runtime: { start: cold }
+workload:
+  client: { protocol: grpc-batch, host: here }
+  transactionSize: 128B
+  accounts: { count: 2000000 }
+  stages: [ { rate: 0/s, for: 4s }, { rate: 375/s, for: rest } ]
+live: { emulateNetwork: true }
