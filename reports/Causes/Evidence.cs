@@ -24,7 +24,7 @@ internal sealed class Evidence(RunResult result, ExperimentDefinition experiment
     /// <summary>By how much a saturated resource must grow for the offered load, from 2 to 32.</summary>
     public int Factor => (int)Math.Clamp(
         Math.Ceiling(Math.Max(
-            Headroom * result.Throughput.OfferedTps / Math.Max(1, result.Throughput.CommittedTps),
+            Headroom * result.Throughput.FirstAttemptTps / Math.Max(1, result.Throughput.CommittedTps),
             result.Queries is { } queries ? Headroom * queries.OfferedPerSecond / Math.Max(1, queries.AnsweredPerSecond) : 0)),
         FactorMin, FactorMax);
 

@@ -18,6 +18,8 @@ internal sealed class FaultCauses(Evidence run)
 
     private Duration FailoverDelay => GatewayChecks.FailoverDelay * run.Experiment.Live.Slowdown;
 
+    private bool RepeatsAlready => run.Experiment.Workload is { Resends: true } or { Retry: not null };
+
     /// <summary>A fault as the start of a sentence.</summary>
     public static string Named(FaultSpan fault) => $"A fault at {NumberFormat.Seconds(fault.StartMs / 1e3)} ({fault.Text})";
 
@@ -46,11 +48,13 @@ internal sealed class FaultCauses(Evidence run)
         const string Cause = "The clients of a node that is down cannot submit their transactions.";
         bool isLong = run.Result.Faults.Any(f => f.Nodes.Intersect(admitting).Any() && OutlastsFailover(f)
             && (admitting.Length == 1 || admitting.Except(f.Nodes).Any()));
-        if (!isLong || (admitting.Length > 1 && run.Experiment.Workload.FailsOver))
+        bool canTurnAtOnce = admitting.Length > 1 && run.Result.Faults.All(f => admitting.Except(f.Nodes).Any())
+            && !run.Experiment.Faults.OfType<CrashFault>().Any(crash => run.Deployment.Containers.Any(crash.TakesMachineOf));
+        if (!(isLong || canTurnAtOnce) || (admitting.Length > 1 && run.Experiment.Workload.FailsOver))
         {
             return Evidence.Found(CauseKinds.NodeDown,
-                $"{Cause} A load balancer needs {NumberFormat.Span(FailoverDelay.Seconds)} to send them to another node, if one is up.",
-                run.Experiment.Workload.Resends ? "Restart the node sooner."
+                $"{Cause} A load balancer needs another node, and {NumberFormat.Span(FailoverDelay.Seconds)} to notice a failed machine.",
+                RepeatsAlready ? "Restart the node sooner."
                     : "Restart the node sooner, or let clients try again with `workload.retry`.", Restarts());
         }
         if (admitting.Length > 1)
@@ -78,7 +82,7 @@ internal sealed class FaultCauses(Evidence run)
         return isLong && !run.Experiment.Workload.FailsOver
             ? Evidence.Found(CauseKinds.GatewayDown, cause, "Let clients turn to another gateway.", Failover)
             : Evidence.Found(CauseKinds.GatewayDown, $"{cause} They need {NumberFormat.Span(delay.Seconds)} to turn to another gateway.",
-                "Bring the gateway back sooner, or let clients try again with `workload.retry`.", restarts);
+                $"Bring the gateway back sooner{(RepeatsAlready ? "" : ", or let clients try again with `workload.retry`")}.", restarts);
     }
 
     /// <summary>For a fault that left no leader with a quorum.</summary>

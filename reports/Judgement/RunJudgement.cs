@@ -34,7 +34,7 @@ internal static class RunJudgement
         ThresholdEvaluator.ExitCode(result) == 0 && IsCarried(result) && !result.Partial && NodesBehind.Of(result) is null;
 
     /// <summary>Whether clearly less was committed than offered, and not only because the window ended.</summary>
-    public static bool Saturated(RunResult result) => CommittedLess(result.Throughput) && !KeptUp(result);
+    public static bool Saturated(RunResult result) => CommittedLess(result.Throughput.ForClients()) && !KeptUp(result);
 
     /// <summary>Whether clearly less was committed in the window than was offered in it.</summary>
     public static bool CommittedLess(Throughput t) => t.OfferedTps > 0 && t.CommittedTps < Findings.CarriedShare * t.OfferedTps;
@@ -44,7 +44,7 @@ internal static class RunJudgement
     private static bool KeptUp(RunResult result)
     {
         (Throughput t, Distribution finality) = (result.Throughput, result.Finality);
-        return t is { Rejected: 0, Abandoned: 0 } && finality is { Unfinished: 0, P50: { } half, Max: { } max }
+        return t is { Rejected: 0, Abandoned: 0, Retries: 0 } && finality is { Unfinished: 0, P50: { } half, Max: { } max }
             && max - Math.Max(half + BatchWaitMs(result.Batches.ClosedBy.Waiting, result.Phases.Batching.P95), FirstWaitMs(result))
                 <= (1 - Findings.CarriedShare) / 2 * (finality.Count / t.OfferedTps * 1e3);
     }

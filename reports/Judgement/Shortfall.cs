@@ -50,13 +50,15 @@ public sealed record Shortfall(string Word, string Cause)
     private static Shortfall? Uncarried(JsonObject summary, Shortfall? early)
     {
         (JsonNode? t, JsonNode? finality) = (summary["throughput"], summary["finality"]);
-        double offered = Number(t?["offeredTps"]), notFinal = Number(finality?["notFinal"]), due = Number(finality?["count"]) + notFinal;
+        double offered = Number(t?["firstAttemptTps"] ?? t?["offeredTps"]);
+        double committed = Number((Number(t?["retries"]) > 0 ? t?["goodputTps"] : null) ?? t?["committedTps"]);
+        double notFinal = Number(finality?["notFinal"]), due = Number(finality?["count"]) + notFinal;
         if (offered <= 0)
             return null;
-        double missing = Math.Max(0, 1 - (Number(t?["committedTps"]) / offered)), lossMax = 1 - LoadShares.Carried;
+        double missing = Math.Max(0, 1 - (committed / offered)), lossMax = 1 - LoadShares.Carried;
         double batchWait = RunJudgement.BatchWaitMs(
             Number(summary["batches"]?["closedBy"]?["waiting"]), Number(summary["phases"]?["batching"]?["p95"]));
-        bool keptUp = Number(t?["rejected"]) + Number(t?["abandoned"]) + notFinal == 0 && due > 0
+        bool keptUp = Number(t?["rejected"]) + Number(t?["abandoned"]) + Number(t?["retries"]) + notFinal == 0 && due > 0
             && Number(finality?["max"]) - Number(finality?["p50"]) - batchWait <= lossMax / 2 * (due / offered * 1e3);
         if ((missing <= lossMax || keptUp) && notFinal <= lossMax * due)
             return null;

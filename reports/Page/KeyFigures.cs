@@ -49,7 +49,7 @@ internal static class KeyFigures
 
     private static IEnumerable<KeyFigure> MainTiles(RunResult result)
     {
-        Throughput t = result.Throughput;
+        Throughput t = result.Throughput.ForClients();
         Distribution finality = result.Finality;
         yield return new("Committed", NumberFormat.Short(t.CommittedTps), "TPS", $"of {NumberFormat.Short(t.OfferedTps)} offered",
             "throughput.committedTps");

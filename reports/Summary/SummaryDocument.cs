@@ -241,10 +241,12 @@ public static class SummaryDocument
         return new JsonObject
         {
             ["offeredTps"] = Number(throughput.OfferedTps),
+            ["firstAttemptTps"] = Number(throughput.FirstAttemptTps),
             ["admittedTps"] = Number(throughput.AdmittedTps),
             ["committedTps"] = Number(throughput.CommittedTps),
             ["goodputTps"] = Number(throughput.GoodputTps),
             ["submitted"] = throughput.Submitted,
+            ["retries"] = throughput.Retries,
             ["admitted"] = throughput.Admitted,
             ["final"] = throughput.Final,
             ["committed"] = throughput.Committed,

@@ -54,7 +54,8 @@ internal static class ConsoleSummary
 
     private static IEnumerable<Fact> Figures(RunResult result, bool hasDetails)
     {
-        yield return new Fact("throughput", Committed(result.Throughput));
+        yield return new Fact("throughput", Committed(result.Throughput.ForClients())
+            + (result.Throughput.Retries is > 0 and long retries ? $"; {NumberFormat.Plural(retries, "retry", "retries")}" : ""));
         yield return new Fact("finality", Finality(result));
         foreach (Fact kind in result.Kinds.Count > 0 ? KindWords.Facts(result.Kinds, hasDetails) : [])
             yield return kind;

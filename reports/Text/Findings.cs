@@ -27,7 +27,7 @@ internal static class Findings
 
     public static string Throughput(RunResult result)
     {
-        Throughput t = result.Throughput;
+        Throughput t = result.Throughput.ForClients();
         if (t.OfferedTps <= 0)
             return "No load was offered in the window";
         if (t.CommittedTps <= 0)

@@ -43,6 +43,8 @@ internal static class LossCause
         return Reason(result, experiment) switch
         {
             LossReason.FullDisks => FullDisks(result),
+            LossReason.NodesDown when result.Faults.Count == 0 && experiment.Workload.FailsOver => "the gateway found no node ready",
+            LossReason.NodesDown when t.Retries > 0 => $"{NumberFormat.Plural(Unreached(t), "attempt")} found no node",
             LossReason.NodesDown =>
                 $"{NumberFormat.Plural(Unreached(t), "transaction")} found {(Unreached(t) == 1 ? "its" : "their")} node down",
             LossReason.GatewaysDown => $"{NumberFormat.Plural(AtGateways(result), "transaction")} found {Gateways(result)} out of service",
@@ -112,7 +114,8 @@ internal static class LossCause
                 || result.Containers.Any(c => c.Id == node.Container && c.Host == place)));
     }
 
-    private static double Missing(RunResult result) => Math.Max(0, 1 - (result.Throughput.CommittedTps / result.Throughput.OfferedTps));
+    private static double Missing(RunResult result) =>
+        Math.Max(0, 1 - (result.Throughput.ForClients().CommittedTps / result.Throughput.FirstAttemptTps));
 
     /// <summary>The fault that was active for the longest part of the window, if that is long enough to explain half of the missing
     /// transactions.</summary>

@@ -16,7 +16,7 @@ internal static class PlannedLoad
     public static string BesideMean(RunResult result, ExperimentDefinition experiment)
     {
         double peak = experiment.Workload.PeakRate, mean = experiment.Workload.MeanRate(experiment.Warmup, experiment.LoadTime);
-        bool isMean = Math.Abs(result.Throughput.OfferedTps - mean) < 0.05 * mean;
+        bool isMean = Math.Abs(result.Throughput.FirstAttemptTps - mean) < 0.05 * mean;
         return !isMean || mean >= LoadShares.Carried * peak ? ""
             : $" on average (the target is {NumberFormat.Short(peak)} TPS)";
     }
@@ -28,8 +28,9 @@ internal static class PlannedLoad
         _ when result.Partial || result.Slowdown != 1 || RunJudgement.WaitedForLeader(result, experiment) => null,
         RunFinding.NodesBehind => $"node.lagMs.p95.max < {Time(RoundedDown(NodesBehind.Of(result)!.Nodes[^1].LagMs.P95!.Value / 2, 1))}",
         _ when RunJudgement.IsCarried(result) => null,
-        _ when RunJudgement.CommittedLess(result.Throughput) =>
-            $"committedTps >= {Rate(RoundedDown(LoadShares.Carried * result.Throughput.OfferedTps, 3))}",
+        _ when RunJudgement.CommittedLess(result.Throughput.ForClients()) =>
+            (result.Throughput.GoodputTps is null ? "committedTps" : "goodputTps")
+                + $" >= {Rate(RoundedDown(LoadShares.Carried * result.Throughput.FirstAttemptTps, 3))}",
         RunFinding.QueriesUnanswered =>
             $"answeredPerSecond >= {Rate(RoundedDown(LoadShares.Carried * result.Queries!.OfferedPerSecond, 3))}",
         _ => result.Throughput.InFlight > 0 ? "throughput.inFlight == 0" : null,

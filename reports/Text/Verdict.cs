@@ -26,7 +26,7 @@ public sealed record Verdict(string Sentence, string Beneath, bool Holds)
         string sentence = RunJudgement.IsUnmeasured(result, experiment)
             ? "The run was interrupted before anything could be measured."
             : Cut(result) + Plan(result, experiment) + ScaleModelText.Lead(result.Slowdown) + Main(result, system, experiment)
-                + Standstill(result, experiment);
+                + Retries(result.Throughput) + Standstill(result, experiment);
         string[] details =
             [Cause(result), Thresholds(result), Unchecked(result, experiment), Undecided(result), Omitted(result), Next(result)];
         string beneath = string.Join(' ', details.Where(s => s.Length > 0));
@@ -42,7 +42,7 @@ public sealed record Verdict(string Sentence, string Beneath, bool Holds)
 
     private static string Main(RunResult result, string system, ExperimentDefinition experiment)
     {
-        Throughput t = result.Throughput;
+        Throughput t = result.Throughput.ForClients();
         (string committed, string offered) = (NumberFormat.Short(t.CommittedTps), NumberFormat.Short(t.OfferedTps));
         bool fails = RunJudgement.FailsPlan(result) && !RunJudgement.WaitedForLeader(result, experiment);
         string subject = fails ? $"{system} did not sustain its load. It" : system;
@@ -97,7 +97,7 @@ public sealed record Verdict(string Sentence, string Beneath, bool Holds)
 
     private static string Sustained(RunResult result, ExperimentDefinition experiment, string system)
     {
-        Throughput t = result.Throughput;
+        Throughput t = result.Throughput.ForClients();
         string edge = RatesLookEqual(t)
             ? ""
             : RunJudgement.HasEarlier(t)
@@ -126,6 +126,14 @@ public sealed record Verdict(string Sentence, string Beneath, bool Holds)
     private static string Failures(Throughput t) =>
         (t.Rejected > 0 ? $" It rejected {NumberFormat.Count(t.Rejected)} of {NumberFormat.Short(t.Submitted)} transactions." : "")
         + (t.Abandoned > 0 ? $" {Counted.With(t.Abandoned, "transaction", "was", "were")} abandoned when an admitting node failed." : "");
+
+    private static string Retries(Throughput t)
+    {
+        string wasted = t.GoodputTps < LoadShares.Carried * t.CommittedTps
+            ? $" The nodes committed another {NumberFormat.Short(t.CommittedTps - t.GoodputTps.Value)} TPS after their clients had given up."
+            : "";
+        return t.Retries == 0 ? "" : $" Clients made {NumberFormat.Plural(t.Retries, "retry", "retries")}.{wasted}";
+    }
 
     private static string Resent(Throughput t, ExperimentDefinition experiment) =>
         experiment.Workload.Resends && t.Abandoned + t.Rejections.GetValueOrDefault("unreachable") > 0

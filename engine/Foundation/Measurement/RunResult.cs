@@ -54,7 +54,7 @@ public sealed record RunResult
     /// <summary>Rates in the measurement window, and counts of the whole run.</summary>
     public required Throughput Throughput { get; init; }
 
-    /// <summary>Time from when a transaction was due until it was final.</summary>
+    /// <summary>Time from when the first attempt of a transaction was due until it was final.</summary>
     public required Distribution Finality { get; init; }
 
     /// <summary>Finality as if no client waited for answers; null if clients do not wait.</summary>
@@ -212,7 +212,7 @@ public sealed record WallClock(double? Seconds, long? Events, double? EventsPerS
 /// <summary>Rates in the measurement window, and counts of the whole run.</summary>
 public sealed record Throughput
 {
-    /// <summary>Transactions per second that were due in the window.</summary>
+    /// <summary>Transactions per second that were due in the window, including retries.</summary>
     public required double OfferedTps { get; init; }
 
     /// <summary>Transactions per second that were admitted in the window.</summary>
@@ -254,6 +254,25 @@ public sealed record Throughput
 
     /// <summary>Acknowledged transactions that a live quorum's log lacks, or that were applied twice.</summary>
     public required long Lost { get; init; }
+
+    /// <summary>The part of <see cref="OfferedTps"/> that is no retry.</summary>
+    public double FirstAttemptTps => OfferedTps - Retried.Tps;
+
+    /// <summary>The part of <see cref="Submitted"/> that clients made because an earlier attempt was rejected or had timed out.</summary>
+    public long Retries => Retried.AfterRejections + Retried.AfterTimeouts;
+
+    internal RetryFigures Retried { get; init; }
+
+    /// <summary>These figures as clients see them: each transaction is offered once, is rejected only if its last attempt was, and is
+    /// committed only if its client still waited.</summary>
+    internal Throughput ForClients() => Retries == 0 ? this : this with
+    {
+        OfferedTps = FirstAttemptTps,
+        CommittedTps = GoodputTps ?? CommittedTps,
+        Submitted = Submitted - Retries,
+        Rejected = Math.Max(0, Rejected - Retried.AfterRejections),
+        Retried = default,
+    };
 }
 
 /// <summary>Other intervals in the life of a transaction.</summary>

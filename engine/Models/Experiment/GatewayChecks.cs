@@ -26,6 +26,6 @@ public static class GatewayChecks
     /// connecting, or of the time until DNS drops the address. No rollout sets it.</summary>
     public static Duration SwitchDelay { get; } = Duration.FromSeconds(5);
 
-    /// <summary>Whether the clients of a run check readiness. A run without faults saves the messages of that protocol.</summary>
-    public static bool AreRun(ExperimentDefinition experiment) => experiment is { Workload.FailsOver: true, Faults.Count: > 0 };
+    /// <summary>Whether the clients of a run check readiness. Other runs save the messages of that protocol.</summary>
+    public static bool AreRun(ExperimentDefinition experiment) => experiment.Workload.FailsOver;
 }

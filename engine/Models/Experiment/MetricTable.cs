@@ -129,9 +129,10 @@ public static class MetricTable
         List<Metric> all = [];
         Add(all, MetricScope.Run, "environment", MetricUnit.Count, "cores");
         Add(all, MetricScope.Run, "wall", MetricUnit.Count, "seconds", "events", "eventsPerSecond", "virtualSeconds", "committedBatches");
-        Add(all, MetricScope.Run, "throughput", MetricUnit.Rate, "offeredTps", "admittedTps", "committedTps", "goodputTps");
-        Add(all, MetricScope.Run, "throughput", MetricUnit.Count, "submitted", "admitted", "final", "committed", "rejected", "abandoned",
-            "committedUnacknowledged", "inFlight", "lost");
+        Add(all, MetricScope.Run, "throughput", MetricUnit.Rate, "offeredTps", "firstAttemptTps", "admittedTps", "committedTps",
+            "goodputTps");
+        Add(all, MetricScope.Run, "throughput", MetricUnit.Count, "submitted", "retries", "admitted", "final", "committed", "rejected",
+            "abandoned", "committedUnacknowledged", "inFlight", "lost");
         Distribution(all, "finality");
         Add(all, MetricScope.Run, "finality", MetricUnit.Count, "notFinal");
         Add(all, MetricScope.Run, "finality", MetricUnit.Milliseconds, "waitedMax");

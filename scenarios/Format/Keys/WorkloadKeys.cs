@@ -94,8 +94,8 @@ internal static class WorkloadKeys
         "Whether clients of a public protocol use TLS. Live nodes then need `live.certificates`, and take no transactions in plain text.")
         { DefaultNote = "`false`" };
     public static readonly Key<bool> Failover = new("failover", new SwitchShape(),
-        "Whether clients turn to the other admitting nodes, as behind the gateway of a rollout, when their node has been down for " +
-        $"{NumberFormat.Span(GatewayChecks.FailoverDelay.Seconds)} or is not ready, and to the other gateways when theirs has been " +
+        "Whether clients turn to the other admitting nodes, as behind the gateway of a rollout, when their node is down " +
+        "or not ready, and to the other gateways when theirs has been " +
         $"lost for {NumberFormat.Span(GatewayChecks.SwitchDelay.Seconds)}. Without it, they stay with their node and their gateway.")
     {
         DefaultNote = "`false`",

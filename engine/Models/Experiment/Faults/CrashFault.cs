@@ -59,6 +59,11 @@ public sealed record CrashFault(
     /// <inheritdoc/>
     public override IEnumerable<string> GatewayTargets() => [Target];
 
+    /// <summary>Whether the machine of a container fails, and not only processes on it. A container without a host is a machine of its
+    /// own.</summary>
+    public bool TakesMachineOf(Container container) =>
+        container.Places().Append(container.HostOnNetwork ?? container.Id).Contains(Target, StringComparer.Ordinal);
+
     /// <inheritdoc/>
     public override TApplier ApplierIn<TApplier>(IFaultAppliers<TApplier> world) => world.For(this);
 

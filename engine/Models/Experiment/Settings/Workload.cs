@@ -35,8 +35,8 @@ public sealed record Workload
     /// <summary>Whether clients of a public protocol use TLS.</summary>
     public bool UsesTls { get; init; }
 
-    /// <summary>Whether the clients of a node that is down turn to the other admitting nodes, after
-    /// <see cref="GatewayChecks.FailoverDelay"/>.</summary>
+    /// <summary>Whether the clients of a node that is down or not ready turn to the other admitting nodes, as
+    /// <see cref="GatewayChecks"/> says.</summary>
     public bool FailsOver { get; init; }
 
     /// <summary>Whether clients keep a transaction that has no answer, and send the same one again. It needs ordered nonces.</summary>

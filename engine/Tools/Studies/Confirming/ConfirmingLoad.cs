@@ -35,12 +35,14 @@ internal sealed record ConfirmingLoad(ExperimentDefinition Design, double Tps, d
 
     /// <summary>The simulation, which begins with time for an election. A live run waits for its leader.</summary>
     public ExperimentDefinition Simulated =>
-        new SteadyLoad(Tps, Warmup, Window) { Quiet = Design.Consensus.ElectionTimeoutMax * 3L }.On(Design with { Pauses = null });
+        new SteadyLoad(Tps, Warmup, Window) { Quiet = Design.Consensus.ElectionTimeoutMax * 3L }
+            .On(Design with { Pauses = null, Workload = Design.Workload with { FailsOver = false } });
 
-    /// <summary>The overrides that turn the scenario into the live run.</summary>
+    /// <summary>The overrides that turn the scenario into the live run. Clients that fail over would share one thread of the load
+    /// driver, which could then be the limit.</summary>
     public string[] Overrides =>
     [
-        $"warmup={Warmup}", $"duration={Window}", "drain=0s", "faults=[]", "thresholds=[]",
+        $"warmup={Warmup}", $"duration={Window}", "drain=0s", "faults=[]", "thresholds=[]", "workload.client.failover=false",
         Invariant($"workload.stages=[{{rate: {Tps:0.###}/s, for: rest}}]"),
         "live.coreShare=1", "live.emulateHardware=true", Invariant($"live.slowdown={Slowdown}"),
     ];

@@ -90,8 +90,7 @@ public sealed class LoadDriver : IAsyncDisposable
             });
         }
         Workload workload = experiment.Workload;
-        // Without a journal, the nodes belong to no run, and may fail although the scenario has no faults.
-        bool watches = workload.ToLeader || GatewayChecks.AreRun(experiment) || (workload.FailsOver && journal is null);
+        bool watches = workload.ToLeader || GatewayChecks.AreRun(experiment);
         _isPlain = !watches && workload is { Closed: null, Retry: null, Resends: false };
         if (!_isPlain || workload.Operations is not null || workload.QueriesPerTransaction > 0)
         {

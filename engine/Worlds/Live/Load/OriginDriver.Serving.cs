@@ -46,6 +46,9 @@ internal sealed partial class OriginDriver
             _figures.OnResubmitted(scheduled);
     }
 
+    /// <summary>Notes a retry whose due times are by the monotonic clock.</summary>
+    public void Note(Retried retry) => _journal?.On(retry);
+
     /// <summary>Submits transactions.</summary>
     /// <param name="scheduled">Their due times by the monotonic clock, in nanoseconds and ascending.</param>
     /// <param name="content">Consecutive transfers that any driver has made with ordered nonces; empty to make the next ones.</param>

@@ -1,4 +1,5 @@
 using Aurigraph.Node.Batches;
+using Aurigraph.Node.Events;
 using Aurigraph.Units;
 
 namespace Aurigraph.Worlds.Clients;
@@ -31,7 +32,11 @@ public interface IClientNetwork
     /// <summary>The result of a check of readiness; null if the node is down, and <see cref="DownFor"/> stands for the checks.</summary>
     bool? IsReady(NodeId node);
 
-    /// <summary>How long a node has been down; null if it is up, or if only checks can tell.</summary>
+    /// <summary>Whether a node accepts the connection of a check but does not answer, as a frozen process does.</summary>
+    bool IsSilent(NodeId node) => false;
+
+    /// <summary>How long a node has been down; null if it is up, or if only checks can tell. If its machine refuses connections, nobody
+    /// has to wait for a timeout, and the time is as long as possible.</summary>
     Duration? DownFor(NodeId node);
 
     /// <summary>Whether a busy machine is too late to send transactions of an open load. They are then counted as left out.</summary>
@@ -45,6 +50,11 @@ public interface IClientNetwork
 
     /// <summary>Notes that the transactions which are sent next were sent before, so that they count as offered only once.</summary>
     void NoteCopies(NodeId node, TransactionGroup group);
+
+    /// <summary>Notes that the transactions which are sent or refused next are retries.</summary>
+    void NoteRetry(Retried retry)
+    {
+    }
 
     /// <summary>Counts transactions that cannot be sent as submitted to a node, and as rejected because it is unreachable.</summary>
     void Refuse(NodeId node, TransactionGroup group);

@@ -33,10 +33,15 @@ internal sealed class ResendingStream(
     {
         bool mayFollow = _held.Count == 0 && (_sent.Count == 0 || (_sentTo == home && !_hasSentCopies));
         if (mayFollow && network.IsConnected(home))
-        {
             Send(home, network.Make(home, group), isCopy: false);
-        }
-        else if (Held + group.Count > limits.HeldMax)
+        else
+            Hold(group);
+    }
+
+    /// <summary>Like <see cref="Submit"/>, for a time when no node takes transfers.</summary>
+    public void Hold(TransactionGroup group)
+    {
+        if (Held + group.Count > limits.HeldMax)
         {
             network.Refuse(home, group);
         }

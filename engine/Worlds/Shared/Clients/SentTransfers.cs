@@ -15,6 +15,9 @@ internal sealed class SentTransfers(ResendingStream stream, TransactionGroup gro
 
     public bool IsCopy => isCopy;
 
+    /// <summary>Who has given the transfers to the stream.</summary>
+    public object? Submitter => group.Submitter;
+
     /// <summary>The number of transfers that are not settled.</summary>
     public int Open { get; private set; } = group.Count;
 

@@ -1,15 +1,17 @@
 using Aurigraph.Experiment;
 using Aurigraph.Node.Batches;
+using Aurigraph.Node.Events;
 using Aurigraph.Node.Ports;
 using Aurigraph.Units;
+using Aurigraph.Worlds.Clients.Gateway;
 using Aurigraph.Worlds.Recording;
 
 namespace Aurigraph.Worlds.Clients;
 
 /// <summary>The clients that submit transactions, in both worlds. They decide what to send, where, and when to send it again. Pure, and
 /// not thread-safe.</summary>
-/// <remarks>A retried transaction counts as a new one, with a new scheduled time. Clients make no transaction after the end of the
-/// load.</remarks>
+/// <remarks>A retry is a new transaction for the nodes, but keeps the due time of the first attempt. Clients make no transaction after the
+/// end of the load.</remarks>
 public sealed class TransactionLoad : ITransactionClients
 {
     private readonly IClientClock _time;
@@ -19,6 +21,7 @@ public sealed class TransactionLoad : ITransactionClients
     private readonly Failover? _failover;
     private readonly Dictionary<NodeId, ClosedSource> _closed = [];
     private readonly SortedDictionary<NodeId, ResendingStream> _streams = [];
+    private readonly OpenAttempts _open = new();
     private long _inTime;
 
     /// <summary>Starts the load.</summary>
@@ -33,18 +36,13 @@ public sealed class TransactionLoad : ITransactionClients
         (_time, _network, _workload) = (time, network, experiment.Workload);
         _window = new RunWindow(VirtualTime.Zero + experiment.Warmup, VirtualTime.Zero + experiment.LoadTime);
         NodeId[] served = [.. origins.Where(network.Serves)];
-        if (_workload is { FailsOver: true, ToLeader: false })
-        {
-            _failover = new Failover(time, network, served, experiment.Live.Slowdown);
-            _failover.WentOut += OnLost;
-        }
+        _failover = Failover.Of(time, network, served, experiment);
+        if (_failover is not null)
+            _failover.WentOut += OnConnectionsClosed;
         foreach (NodeId node in _workload.Resends ? served : [])
             _streams.Add(node, new ResendingStream(node, time, network, Choose, ResendLimits.Of(experiment)));
         foreach (ClientShare share in ClientShare.Of(_workload, origins, seeds).Where(share => network.Serves(share.Node)))
             Start(share, Granularity.GroupSpan(experiment));
-        // Clients that submit to the leader form one group, whichever node answers them.
-        foreach (NodeId other in _workload.ToLeader && _closed.Count > 0 ? origins.Skip(1) : [])
-            _closed.Add(other, _closed[origins[0]]);
     }
 
     /// <summary>Whether answers affect the load.</summary>
@@ -56,6 +54,9 @@ public sealed class TransactionLoad : ITransactionClients
 
     /// <summary>The number of transactions that clients hold until they can send them to a node.</summary>
     public long Held => _streams.Values.Sum(stream => stream.Held);
+
+    /// <inheritdoc cref="GrpcConnections.Unused"/>
+    internal IEnumerable<NodeId> UnusedNodes => _failover?.Unused ?? [];
 
     /// <summary>Counts the held transactions that a node could take now. Call it only at the end of a run: it moves the turn of a
     /// failover.</summary>
@@ -72,66 +73,57 @@ public sealed class TransactionLoad : ITransactionClients
     /// <inheritdoc/>
     public void OnRejected(NodeId node, TransactionGroup group, int transactions, RejectionReason reason)
     {
-        if (!IsAwaited(group, transactions, reason))
-            return;
-        if (_workload.Retry is { } retry && group.Attempt < retry.Max)
-            Resubmit(node, group, transactions, retry);
-        else
-            ResumeClients(node, transactions);
+        if (_workload.Resends)
+            SettleResent(group, transactions, reason);
+        else if (group.Submitter is ClientAttempt attempt)
+            _open.Settle(node, attempt, transactions, (failed, count) => OnFailed(failed, group.Scheduled[^count..], hasTimedOut: false));
     }
 
     /// <inheritdoc/>
     public void OnFinal(NodeId node, IEnumerable<TransactionGroup> groups)
     {
-        int awaited = 0;
         foreach (TransactionGroup group in groups)
-            awaited += IsAwaited(group, group.Count, rejected: null) ? group.Count : 0;
-        if (_window.Contains(_time.Now))
-            _inTime += awaited;
-        ResumeClients(node, awaited);
+        {
+            if (_workload.Resends)
+                SettleResent(group, group.Count, rejected: null);
+            else if (group.Submitter is ClientAttempt attempt)
+                _open.Settle(node, attempt, group.Count, OnSucceeded);
+        }
     }
 
     /// <inheritdoc/>
     /// <remarks>Clients with a time-out do not learn of it.</remarks>
     public void OnAbandoned(NodeId node, long transactions)
     {
-        if (_workload.Resends)
-            OnLost(node);
-        else if (_workload.Retry?.Timeout is null && _workload.Closed is { } closed && _closed.TryGetValue(node, out ClosedSource? source))
-            source.ReadyAfter(closed.Timeout, transactions);
-    }
-
-    /// <summary>Records the answer for the last transactions of a group. Returns whether the clients take it as their result.</summary>
-    private static bool IsAwaited(TransactionGroup group, int answered, RejectionReason? rejected)
-    {
-        if (group.Submitter is SentTransfers sent)
-            return sent.Stream.OnAnswer(sent, group.First + group.Count - answered, answered, rejected);
-        if (group.Submitter is not AwaitedAnswer awaited)
-            return true;
-        awaited.Open -= answered;
-        return !awaited.IsOver;
+        HoldResent(node);
+        _open.Settle(node, known: null, transactions, (attempt, count) => OnLost(attempt, count, _failover?.UntilGivenUp(node)));
     }
 
     private void Start(ClientShare share, Duration span)
     {
-        void SubmitHere(TransactionGroup group) => Submit(share.Node, group);
+        void SubmitHere(TransactionGroup group) => Submit(share.Node, group, retry: null);
         if (_workload.Closed is null)
             _ = new ArrivalSource(_time, share.Arrivals, span, _network.Pauses, _network.Latency + _network.SendingTime, SubmitHere);
         else
             _closed.Add(share.Node, new ClosedSource(_time, share.Arrivals, share.Clients, span, _network.Latency, SubmitHere));
     }
 
-    /// <summary>The node that gets the transactions which are addressed to a node now; none if clients find no leader.</summary>
+    /// <summary>The node that gets the transactions which are addressed to a node now; none if clients find no leader, or the gateway
+    /// finds no node.</summary>
     private NodeId Choose(NodeId addressed) => _workload.ToLeader ? _network.Leader : _failover?.Choose(addressed) ?? addressed;
 
-    private void Submit(NodeId addressed, TransactionGroup group)
+    private void Submit(NodeId addressed, TransactionGroup group, Retried? retry)
     {
         if (_workload.Closed is null && _network.LeavesOut(group))
             return;
-        if (_workload.Retry?.Timeout is { } timeout)
-            group = Awaited(addressed, group, timeout);
+        if (retry is not null)
+            _network.NoteRetry(retry);
         NodeId node = Choose(addressed);
-        if (node.IsNone)
+        if (WaitsForAnswers)
+            group = Awaited(new ClientAttempt(addressed, group), node);
+        if (node.IsNone && _workload is { Resends: true, ToLeader: false })
+            _streams[addressed].Hold(group);
+        else if (node.IsNone)
             _network.Refuse(addressed, group);
         else if (_workload.Resends)
             _streams[node].Submit(group);
@@ -139,59 +131,89 @@ public sealed class TransactionLoad : ITransactionClients
             _network.Send(node, group);
     }
 
-    private void OnLost(NodeId node)
+    private TransactionGroup Awaited(ClientAttempt attempt, NodeId node)
+    {
+        if (!_workload.Resends && !node.IsNone)
+            _open.Add(node, attempt);
+        // The submission was under way for one latency, and the answer needs another one.
+        if (_workload.Retry?.Timeout is { } timeout)
+            _time.After(Duration.Max(timeout - (_network.Latency * 2L), Duration.Zero), () => OnTimeout(attempt));
+        return new TransactionGroup(attempt.Group.Scheduled.ToArray(), default, attempt) { Attempt = attempt.Group.Attempt };
+    }
+
+    /// <summary>Takes the answer for the last transactions of a group whose clients send again. They go on once it is settled.</summary>
+    private void SettleResent(TransactionGroup group, int answered, RejectionReason? rejected)
+    {
+        object? submitter = group.Submitter;
+        if (submitter is SentTransfers sent)
+            submitter = sent.Stream.OnAnswer(sent, group.First + group.Count - answered, answered, rejected) ? sent.Submitter : null;
+        if (submitter is ClientAttempt attempt)
+            ResumeClients(attempt, answered);
+    }
+
+    private void HoldResent(NodeId lost)
     {
         foreach (ResendingStream stream in _streams.Values)
-            stream.OnLost(node);
+            stream.OnLost(lost);
     }
 
-    private TransactionGroup Awaited(NodeId node, TransactionGroup group, Duration timeout)
+    /// <summary>The gateway closes the connections to a node, which may still be working on their transactions.</summary>
+    private void OnConnectionsClosed(NodeId node)
     {
-        var awaited = new AwaitedAnswer { Open = group.Count };
-        // The submission was under way for one latency, and the answer needs another one.
-        _time.After(Duration.Max(timeout - (_network.Latency * 2L), Duration.Zero), () => OnTimeout(node, group, awaited));
-        return new TransactionGroup(group.Scheduled.ToArray(), default, awaited) { Attempt = group.Attempt };
+        HoldResent(node);
+        foreach (ClientAttempt attempt in _open.AwaitedAt(node))
+        {
+            attempt.IsOver = true;
+            OnLost(attempt, attempt.Open, closesAfter: Duration.Zero);
+        }
     }
 
-    /// <summary>The clients give up waiting, and try again unless that was the last attempt.</summary>
-    private void OnTimeout(NodeId node, TransactionGroup group, AwaitedAnswer awaited)
+    private void OnSucceeded(ClientAttempt attempt, int transactions)
     {
-        awaited.IsOver = true;
-        if (awaited.Open <= 0)
+        _inTime += _window.Contains(_time.Now) ? transactions : 0;
+        ResumeClients(attempt, transactions);
+    }
+
+    /// <summary>Transactions will get no answer.</summary>
+    /// <param name="attempt">Their attempt.</param>
+    /// <param name="transactions">Their number.</param>
+    /// <param name="closesAfter">The time until a gateway closes their connection; null if none does.</param>
+    private void OnLost(ClientAttempt attempt, int transactions, Duration? closesAfter)
+    {
+        if (_workload.Retry?.Timeout is not null)
+            attempt.Lost += transactions;
+        else if (_workload.Closed is { Timeout: var timeout, Think: var think })
+            _closed[attempt.Addressed].ReadyAfter(Duration.Min(timeout, (closesAfter + _network.Latency + think) ?? timeout), transactions);
+    }
+
+    private void OnTimeout(ClientAttempt attempt)
+    {
+        int unanswered = attempt.Lost + (attempt.IsOver ? 0 : attempt.Open);
+        attempt.IsOver = true;
+        if (unanswered > 0)
+            OnFailed(attempt, attempt.Group.Scheduled[^unanswered..], hasTimedOut: true);
+    }
+
+    /// <summary>The clients of transactions with these due times try again, unless that was their last attempt.</summary>
+    private void OnFailed(ClientAttempt attempt, ReadOnlySpan<long> due, bool hasTimedOut)
+    {
+        if (_workload.Retry is not { } policy || attempt.Group.Attempt >= policy.Max)
+        {
+            ResumeClients(attempt, due.Length);
             return;
-        if (group.Attempt < _workload.Retry!.Max)
-            Resubmit(node, group, awaited.Open, _workload.Retry);
-        else
-            ResumeClients(node, awaited.Open);
+        }
+        VirtualTime at = _time.Now + _network.Latency + policy.After;
+        if (at >= _window.End)
+            return;
+        var again = new TransactionGroup(due.ToArray()) { Attempt = attempt.Group.Attempt + 1 };
+        var retry = new Retried(attempt.Addressed, again, at - new VirtualTime(due[^1]), hasTimedOut);
+        _time.At(at + _network.Latency, () => Submit(attempt.Addressed, again, retry));
     }
 
     /// <summary>The clients receive the answer, think, and are then ready to submit again.</summary>
-    private void ResumeClients(NodeId node, int transactions)
+    private void ResumeClients(ClientAttempt attempt, int transactions)
     {
         if (_workload.Closed is { } closed)
-            _closed[node].ReadyAfter(_network.Latency + closed.Think, transactions);
-    }
-
-    /// <summary>Resubmits the last transactions of a group. The last of them is due once the client has heard of the rejection and waited;
-    /// the others keep their distances to it.</summary>
-    private void Resubmit(NodeId node, TransactionGroup group, int transactions, RetryPolicy retry)
-    {
-        VirtualTime at = _time.Now + _network.Latency + retry.After;
-        if (at >= _window.End)
-            return;
-        long[] scheduled = group.Scheduled[^transactions..].ToArray();
-        long later = at.Nanoseconds - scheduled[^1];
-        for (int i = 0; i < scheduled.Length; i++)
-            scheduled[i] += later;
-        var again = new TransactionGroup(scheduled) { Attempt = group.Attempt + 1 };
-        _time.At(at + _network.Latency, () => Submit(node, again));
-    }
-
-    /// <summary>Clients that wait for the answers to a group until their time-out.</summary>
-    private sealed class AwaitedAnswer
-    {
-        public int Open { get; set; }
-
-        public bool IsOver { get; set; }
+            _closed[attempt.Addressed].ReadyAfter(_network.Latency + closed.Think, transactions);
     }
 }

@@ -82,6 +82,7 @@ public sealed class RecordedFigures(Recorder recorder)
             CommittedUnacknowledged = unacknowledged,
             InFlight = transactions.InFlight,
             Lost = audit.Lost,
+            Retried = transactions.Retries(end),
         };
     }
 

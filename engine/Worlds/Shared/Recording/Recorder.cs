@@ -151,6 +151,9 @@ public sealed class Recorder(IClock clock, RunWindow window, VotingConfiguration
             case Resubmitted again:
                 Transactions.OnResubmitted(again.Group);
                 return true;
+            case Retried retry:
+                Transactions.OnRetried(retry);
+                return true;
             case Admitted admitted:
                 if (!Standstills.IsWaiting)
                     _tail.MayStandStill();

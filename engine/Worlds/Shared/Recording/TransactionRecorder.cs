@@ -19,6 +19,9 @@ public sealed class TransactionRecorder(RunWindow window, StandstillRecorder sta
     private long _offeredInWindow;
     private long _admittedInWindow;
     private long _finalInWindow;
+    private long _retriedInWindow;
+    private long _retriedRejections;
+    private long _retriedTimeouts;
 
     /// <summary>Records whether the run is steady, and the finality in the measurement window.</summary>
     public SteadinessRecorder Steadiness { get; } = new(window);
@@ -132,6 +135,25 @@ public sealed class TransactionRecorder(RunWindow window, StandstillRecorder sta
         _seconds.Withdrawn(group.Scheduled);
         _outstanding.Settled(group.Scheduled);
     }
+
+    /// <summary>A retry is about to be submitted with the due times of the first attempt. It counts as offered at its own time.</summary>
+    internal void OnRetried(Retried retry)
+    {
+        ReadOnlySpan<long> first = retry.Group.Scheduled;
+        long[] again = Array.ConvertAll(first.ToArray(), due => due + retry.Delay.Nanoseconds);
+        int inWindow = DueTimes.Within(again, window).Length;
+        _retriedInWindow += inWindow;
+        _offeredInWindow += inWindow - DueTimes.Within(first, window).Length;
+        _seconds.Withdrawn(first);
+        _seconds.Offered(again);
+        (retry.HasTimedOut ? ref _retriedTimeouts : ref _retriedRejections) += first.Length;
+        // The clients now wait for this attempt instead.
+        if (retry.HasTimedOut)
+            _outstanding.Settled(first);
+    }
+
+    /// <summary>The retries of a run that ended at an instant.</summary>
+    internal RetryFigures Retries(VirtualTime end) => new(Rate(_retriedInWindow, end), _retriedRejections, _retriedTimeouts);
 
     /// <summary>Transactions were admitted.</summary>
     public void OnAdmitted(NodeId node, long transactions, VirtualTime now)

@@ -164,7 +164,11 @@ internal sealed class FaultAppliers(FaultDriver driver, SimulatedWorld world) : 
     private void Crash(CrashFault fault, IReadOnlyList<SimulatedNode> nodes, int count)
     {
         foreach (SimulatedNode node in nodes)
+        {
+            if (fault.TakesMachineOf(node.Container.Definition))
+                node.MachineLostAt = world.Kernel.Now;
             driver.Crash(node, fault.Disk);
+        }
         // As with nodes, a gateway that another fault has stopped is not started by this one.
         SimulatedGateway[] gateways = [.. driver.GatewaysOf(fault).Where(gateway => !gateway.IsCrashed)];
         foreach (SimulatedGateway gateway in gateways)

@@ -44,9 +44,11 @@ internal sealed class SimulatedOrigins(SimulatedWorld world) : IClientNetwork
         : null;
 
     /// <inheritdoc/>
-    /// <remarks>A node that never ran has been down for ever.</remarks>
+    public bool IsSilent(NodeId node) => world.Find(node) is { IsUp: true } up && up.Container.Cores.IsPaused(up.Index);
+
+    /// <inheritdoc/>
     public Duration? DownFor(NodeId node) =>
-        world.Find(node) is { IsUp: false } down ? down.TimeSinceCrash ?? new Duration(long.MaxValue) : null;
+        world.Find(node) is { IsUp: false } down ? (world.Kernel.Now - down.MachineLostAt) ?? new Duration(long.MaxValue) : null;
 
     /// <inheritdoc/>
     public bool LeavesOut(TransactionGroup group) => false;
@@ -70,6 +72,9 @@ internal sealed class SimulatedOrigins(SimulatedWorld world) : IClientNetwork
 
     /// <inheritdoc/>
     public void NoteCopies(NodeId node, TransactionGroup group) => world.Recorder.On(new Resubmitted(node, group));
+
+    /// <inheritdoc/>
+    public void NoteRetry(Retried retry) => world.Recorder.On(retry);
 
     /// <inheritdoc/>
     public void Refuse(NodeId node, TransactionGroup group) => Refuse(node, group, world.Gateways.FailingStream(node));

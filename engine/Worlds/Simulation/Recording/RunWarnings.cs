@@ -45,6 +45,9 @@ internal sealed class RunWarnings(SimulatedWorld world, IReadOnlyList<ContainerF
         warnings.AddRange(world.Gateways.Lost.Where(lost => lost.Rejected > 0).Select(lost => new Warning("faults.gateway-lost",
             $"The gateway on {lost.Host} was lost after {NumberFormat.Span(lost.Seconds)}, so " +
             $"{Counted.With(lost.Rejected, "transaction", "was", "were")} rejected.")));
+        warnings.AddRange(world.Load.UnusedNodes.Take(1).Select(node => new Warning("clients.not-returned",
+            $"{node} is ready again but has no clients, because gRPC connections stay with the node to which they have moved. " +
+            "Let clients reconnect from time to time, or set `live.maxStreamAge` for streams of batches.")));
         UnfinishedUpgrade(warnings);
         warnings.AddRange(IgnoredSettings.OfSimulation(world.Experiment));
         Stalls(warnings);

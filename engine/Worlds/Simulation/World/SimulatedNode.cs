@@ -55,7 +55,6 @@ internal sealed class SimulatedNode : IOperationTarget
     private NodeEntry? _entry;
     private readonly BatchTimes? _batchTimes;
     private int _starts;
-    private VirtualTime? _crashedAt;
     private bool _isStoppedByDisk;
 
     public SimulatedNode(NodeSettings settings, SimulatedContainer container, int index, WorldParts parts)
@@ -166,8 +165,8 @@ internal sealed class SimulatedNode : IOperationTarget
     /// <summary>Whether the node is running.</summary>
     public bool IsUp => _actor is not null;
 
-    /// <summary>The time since it last crashed; null if it never has.</summary>
-    public Duration? TimeSinceCrash => _kernel.Now - _crashedAt;
+    /// <summary>When it went down together with its machine; null if it is up, or if only its process has ended.</summary>
+    public VirtualTime? MachineLostAt { get; set; }
 
     /// <summary>Whether the node follows the committed log.</summary>
     public bool Follows => _settings.IsValidator || _settings.Follow != StreamContent.None;
@@ -208,6 +207,7 @@ internal sealed class SimulatedNode : IOperationTarget
             return;
         }
         _starts++;
+        MachineLostAt = null;
         if (_starts > 1)
             _recorder.On(new Restarted(Id, Stores.State.Recover() ?? LedgerState.Empty));
         if (_threads is not null)
@@ -284,7 +284,6 @@ internal sealed class SimulatedNode : IOperationTarget
         _apply.Clear(_kernel.Now);
         VirtualActorSystem.Halt(_actor);
         _actor = null;
-        _crashedAt = _kernel.Now;
         _entry = null;
         _probe!.Die();
         _socket?.Flush();

@@ -1,5 +1,6 @@
 using Aurigraph.Experiment;
 using Aurigraph.Node.Batches;
+using Aurigraph.Node.Events;
 using Aurigraph.Node.Intake;
 using Aurigraph.Node.Ports;
 using Aurigraph.Units;
@@ -58,7 +59,10 @@ internal sealed class DrivenOrigins(
     public bool? IsReady(NodeId node) => watches[node].Latest.IsReady;
 
     /// <inheritdoc/>
-    public Duration? DownFor(NodeId node) => null;
+    public bool IsSilent(NodeId node) => watches[node].IsSilent;
+
+    /// <inheritdoc/>
+    public Duration? DownFor(NodeId node) => IsConnected(node) ? null : new Duration(long.MaxValue);
 
     /// <inheritdoc/>
     public bool LeavesOut(TransactionGroup group)
@@ -86,6 +90,9 @@ internal sealed class DrivenOrigins(
 
     /// <inheritdoc/>
     public void NoteCopies(NodeId node, TransactionGroup group) => drivers[node].NoteCopies(DueTimesOf(group));
+
+    /// <inheritdoc/>
+    public void NoteRetry(Retried retry) => drivers[retry.Node].Note(retry with { Group = new TransactionGroup(DueTimesOf(retry.Group)) });
 
     /// <inheritdoc/>
     public void Refuse(NodeId node, TransactionGroup group)

@@ -14,9 +14,13 @@ internal sealed class ReadinessWatch(NodeId node, PublicEndpoint endpoint)
     private static readonly Uri Route = new("/q/health/ready", UriKind.Relative);
 
     private volatile Answer _latest = Answer.None;
+    private volatile bool _isSilent;
 
     /// <summary>The latest answer. A node that gives none is not ready.</summary>
     public Answer Latest => _latest;
+
+    /// <summary>Whether the node has left the latest question without any answer for a while.</summary>
+    public bool IsSilent => _isSilent;
 
     /// <summary>Asks until it is cancelled.</summary>
     public async Task RunAsync(CancellationToken stop)
@@ -27,7 +31,11 @@ internal sealed class ReadinessWatch(NodeId node, PublicEndpoint endpoint)
         client.Timeout = (GatewayChecks.AnswerTimeout * endpoint.Experiment.Live.Slowdown).ToTimeSpan();
         while (!stop.IsCancellationRequested)
         {
-            _latest = await AskAsync(client, stop).ConfigureAwait(false);
+            Task<Answer> question = AskAsync(client, stop);
+            await ((Task)question.WaitAsync(pause.ToTimeSpan(), stop)).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            _isSilent = !question.IsCompleted;
+            _latest = await question.ConfigureAwait(false);
+            _isSilent &= ReferenceEquals(_latest, Answer.None);
             await Task.Delay(pause.ToTimeSpan(), stop).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         }
     }

@@ -1,5 +1,6 @@
 using Aurigraph.Experiment;
 using Aurigraph.Units;
+using Aurigraph.Worlds.Clients.Gateway;
 using Aurigraph.Worlds.Load;
 
 namespace Aurigraph.Worlds.Clients.Queries;
@@ -38,7 +39,7 @@ public sealed class QueryLoad
         (_windowStart, _end) = (VirtualTime.Zero + experiment.Warmup, VirtualTime.Zero + experiment.LoadTime);
         NodeId[] served = [.. origins.Where(network.Serves)];
         _lanes = served.ToDictionary(node => node, node => new QueryLane(node, targetOf(node), time, experiment, OnEnded));
-        _failover = workload is { FailsOver: true, ToLeader: false } ? new Failover(time, network, served, experiment.Live.Slowdown) : null;
+        _failover = Failover.Of(time, network, served, experiment);
         SeededGenerator seeds = new SeededGenerator(experiment.Seed).Derive("queries");
         foreach (ClientShare share in ClientShare.Of(WithRateOfQueries(workload), origins, seeds).Where(s => network.Serves(s.Node)))
         {
