@@ -77,7 +77,7 @@ public sealed class StreamPaths
     {
         Workload workload = _experiment.Workload;
         double transactionBytes =
-            _experiment.TransactionBytes * (_experiment.Network.Compression?.Ratio ?? 1);
+            _experiment.TransactionBytes * WireCompression.OfTransactions(_experiment);
         bool isThroughLeader = _experiment.Consensus.Dissemination == DisseminationMode.Leader;
         StreamNode[] origins = workload.ToLeader ? [] : [.. _nodes.Where(node => node.Id.Role == workload.SubmitTo)];
         Dictionary<NodeId, StreamNode> byId = _nodes.ToDictionary(node => node.Id);

@@ -1,10 +1,12 @@
+using System.Globalization;
 using Aurigraph.Experiment;
 using Aurigraph.NetworkModels;
 using Aurigraph.Units;
 
 namespace Aurigraph.Scenarios.Advice;
 
-/// <summary>Warns of TCP buffers that are too small, and of containers whose region has no link in the network.</summary>
+/// <summary>Warns of TCP buffers that are too small, of compression that cannot work, and of containers whose region has no link in the
+/// network.</summary>
 internal static class NetworkAdvice
 {
     /// <summary>Adds these warnings.</summary>
@@ -12,6 +14,13 @@ internal static class NetworkAdvice
     {
         if (TcpBuffers.Of(experiment) is { } buffers)
             warnings.When(true, "network.kernel-buffers", buffers.Advice);
+        double signatures = WireCompression.SignatureShare(experiment);
+        if (experiment.Network.Compression?.Ratio is { } stated && stated < signatures)
+        {
+            warnings.When(true, "network.compression-out-of-reach", string.Create(CultureInfo.InvariantCulture,
+                $"Signatures do not compress, so the best possible ratio for these transactions is {signatures:0.00}. " +
+                $"The ratio of {stated:0.###} applies to the other bytes, which gives {WireCompression.OfTransactions(experiment):0.00}."));
+        }
         SortedSet<string> linked = new(StringComparer.Ordinal);
         foreach (LinkRule link in experiment.Network.Links)
         {

@@ -47,7 +47,7 @@ internal static class NetworkKeys
     public static readonly Key<ByteCount> Above = new("above", Quantities.Size,
         "Size of the smallest messages that are compressed.") { Default = "1024B" };
     public static readonly Key<double> Ratio = new("ratio", Quantities.Probability.Positive(),
-        "Compressed size divided by original size.") { Default = "0.6" };
+        "Compressed size divided by original size. It does not apply to signatures and hashes, which keep their size.") { Default = "0.6" };
     public static readonly GroupShape CompressionGroup = new("the compression group", Codec, Above, Ratio) { Flow = true };
 
     public static readonly Key<Bandwidth> Nic = new("nic", Quantities.NetworkBandwidth,

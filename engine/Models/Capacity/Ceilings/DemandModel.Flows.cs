@@ -46,13 +46,14 @@ internal sealed partial class DemandModel
             {
                 double others = _layout.Validators[c] - (origin.Node.Role == NodeRole.Validator && origin.Container == c ? 1 : 0);
                 if (!ThroughLeader)
-                    Send(demand, self, Layout.All(c), origin.Batches * others, WireSizes.Push + body);
+                    Send(demand, self, Layout.All(c), origin.Batches * others, WireSizes.Push + body, RandomBytes(1, body));
                 Send(demand, Layout.All(c), self, credits * others, WireSizes.BodyCredit);
                 if (!ThroughLeader)
                     TakeBodies(demand, Layout.All(c), _layout.Validators[c], origin.Batches, origin.BatchTransactions);
             }
             double elsewhere = IsLeader(origin.Node) ? 0 : origin.Batches;
-            Send(demand, self, _layout.Leading, elsewhere, WireSizes.Proposal + (ThroughLeader ? body : 0));
+            Send(demand, self, _layout.Leading, elsewhere, WireSizes.Proposal + (ThroughLeader ? body : 0),
+                RandomBytes(1, ThroughLeader ? body : 0));
             if (ThroughLeader)
                 TakeBodies(demand, _layout.Leading, 1, origin.Batches, origin.BatchTransactions);
             Send(demand, _layout.Leading, self, elsewhere, WireSizes.FinalNotice);
@@ -107,7 +108,8 @@ internal sealed partial class DemandModel
             double news = appends * Math.Exp(-batches * answer);
             double entries = appends > 0 ? batches / appends : 0;
             Send(demand, _layout.Leading, _layout.Others(c), appends * followers,
-                WireSizes.Consensus + (entries * WireSizes.Entry) + (appends > 0 ? carried / appends : 0));
+                WireSizes.Consensus + (entries * WireSizes.Entry) + (appends > 0 ? carried / appends : 0),
+                RandomBytes(entries, appends > 0 ? carried / appends : 0));
             Send(demand, _layout.Others(c), _layout.Leading, (appends + news + beats) * followers, WireSizes.Consensus);
             Send(demand, _layout.Leading, _layout.Others(c), (news + beats) * followers, WireSizes.Consensus);
             Log(demand, c, _layout.Validators[c] * ((batches * (WireSizes.RecordHeader + WireSizes.Entry)) + carried
@@ -235,7 +237,8 @@ internal sealed partial class DemandModel
             double part = CommittedStream.Part(role, _observerWindow).Bytes;
             double bundles = entry >= part ? batches : Math.Min(batches, (1 / (gather + (1 / batches))) + (batches * entry / part));
             (Party feeder, Party fed) = (_layout.Others(from), Layout.All(to));
-            Send(demand, feeder, fed, bundles * subscribers, WireSizes.Stream + (batches / bundles * entry), follows: true);
+            Send(demand, feeder, fed, bundles * subscribers, WireSizes.Stream + (batches / bundles * entry),
+                batches / bundles * RandomBytes(1, entry - WireSizes.Entry), follows: true);
             double credits = (1 / (CommittedStream.CheckInterval * slowdown).Seconds)
                 + (CommittedStream.CreditsPerWindow * batches * entry / LoadWindows.OfStream(_experiment, _containers[to]).Bytes);
             Send(demand, fed, feeder, Math.Min(batches, credits) * subscribers, WireSizes.StreamCredit, follows: true);

@@ -57,13 +57,15 @@ internal sealed partial class DemandModel
         return demand;
     }
 
-    /// <summary>Charges messages from nodes of one container to nodes of another container or of the same one.</summary>
-    private void Send(Demand demand, Party sender, Party receiver, double messages, double bytesEach, bool follows = false)
+    /// <summary>Charges messages from nodes of one container to nodes of another container or of the same one. Compression leaves
+    /// their <see cref="RandomBytes"/> as they are.</summary>
+    private void Send(
+        Demand demand, Party sender, Party receiver, double messages, double bytesEach, double randomEach = 0, bool follows = false)
     {
         if (messages <= 0)
             return;
         (int from, int to) = (sender.Container, receiver.Container);
-        double onWire = IsCompressed(bytesEach) ? bytesEach * _experiment.Network.Compression!.Ratio : bytesEach;
+        double onWire = IsCompressed(bytesEach) ? bytesEach * _experiment.Network.Compression!.RatioWith(randomEach / bytesEach) : bytesEach;
         double cost = messages * (_costs.MessageConstantNs + (_costs.MessagePerByteNs * onWire));
         double packed = IsCompressed(bytesEach) ? messages * bytesEach : 0;
         OnLoop(demand, sender, Work.Messages, cost + (packed * _costs.CompressPerByteNs), follows);
@@ -88,6 +90,10 @@ internal sealed partial class DemandModel
         demand.Links[(ends.From, ends.To)] =
             (demand.Links.GetValueOrDefault((ends.From, ends.To)).Bytes + bytes, link.Bandwidth.BytesPerSecond * ends.Links);
     }
+
+    /// <summary>The digests and signatures in a message with so many references and bytes of bodies.</summary>
+    private double RandomBytes(double references, double bodies) =>
+        (references * WireSizes.Digest) + (bodies * WireCompression.SignatureShare(_experiment));
 
     private bool IsCompressed(double bytes) => _experiment.Network.Compression is { } compression && bytes >= compression.Above.Bytes;
 

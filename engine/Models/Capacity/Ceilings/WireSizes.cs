@@ -5,6 +5,7 @@ internal static class WireSizes
 {
     public const int Frame = 18;
     public const int Reference = 64;
+    public const int Digest = 32;
     public const int EntryHeader = 20;
     public const int ConsensusHeader = 32;
     public const int Position = 16;

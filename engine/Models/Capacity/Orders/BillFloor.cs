@@ -29,7 +29,7 @@ internal sealed class BillFloor
         var disks = new DiskNeeds(scenario, tps, space.Rules);
         _archive = StoredShare * perGiB / (1 << 30) * scenario.Deployment.Containers.Where(DiskFootprint.Archives)
             .Select(archive => disks.Stored(archive) / archive.Nodes.Count / space.Rules.UtilisationMax).DefaultIfEmpty().Min();
-        double bytes = tps * scenario.TransactionBytes * Math.Min(1, scenario.Network.Compression?.Ratio ?? 1);
+        double bytes = tps * scenario.TransactionBytes * WireCompression.OfTransactions(scenario);
         double gibibytes = bytes * Bill.HoursPerMonth * 3_600 / (1 << 30);
         _copy = gibibytes * Math.Min(list.BetweenZones ?? 0, list.BetweenRegions ?? 0);
         _copyToRegion = scenario.Deployment.Containers.Any(c => c.Region is null) ? _copy : gibibytes * (list.BetweenRegions ?? 0);

@@ -52,7 +52,7 @@ internal sealed class PartChoice(DesignSpace space, Shortage shortage)
         // Each validator receives every transaction.
         int validators = e.Consensus.Dissemination == DisseminationMode.Leader ? 1
             : e.Deployment.Containers.Where(c => c.Role == NodeRole.Validator).Max(c => c.Nodes.Count);
-        double bytes = shortage.Tps * e.TransactionBytes * Math.Min(1, e.Network.Compression?.Ratio ?? 1);
+        double bytes = shortage.Tps * e.TransactionBytes * WireCompression.OfTransactions(e);
         return validators * bytes / e.Network.Nic.BytesPerSecond is > 1 and double use ? space.Hold(WithFasterNics(design, use)) : design;
     }
 

@@ -13,7 +13,7 @@ internal sealed partial class Connection
     /// <summary>Queues a message, or a bundle of messages, with its size on the wire.</summary>
     internal void Append(NetworkMessage message, long size)
     {
-        long onWire = _network.OnWire(size);
+        long onWire = _network.OnWire(message, size);
         Buffer.Add(onWire);
         _messages.Append(message, onWire, _network.Compresses(size) ? size : 0, _class == TrafficClass.Bulk && _from.Memory is not null);
         _from.Node.Counts.Sent(onWire);

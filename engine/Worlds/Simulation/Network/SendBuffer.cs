@@ -33,7 +33,7 @@ internal sealed class SendBuffer(Connection connection, VirtualNetwork network, 
             throw new ArgumentException(
                 $"A {message.GetType().Name} has a wire size of {size} bytes; a message has at least one.", nameof(message));
         }
-        if (Bytes > 0 && Bytes + network.OnWire(size) > network.PeerBuffer)
+        if (Bytes > 0 && Bytes + network.OnWire(message, size) > network.PeerBuffer)
         {
             _isNoticeDue = true;
             return Refuse();

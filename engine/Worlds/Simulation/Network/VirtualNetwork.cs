@@ -172,7 +172,11 @@ public sealed partial class VirtualNetwork
     }
 
     /// <summary>The size on the wire of a message with the given size before compression; at least 1.</summary>
-    internal long OnWire(long bytes) => Compresses(bytes) ? Math.Max(1, (long)Math.Ceiling(bytes * _model.Compression!.Ratio)) : bytes;
+    internal long OnWire(NetworkMessage message, long bytes) =>
+        Compresses(bytes) ? Math.Max(1, (long)Math.Ceiling(bytes * _model.Compression!.RatioWith(Random.In(message) / bytes))) : bytes;
+
+    /// <summary>Finds the bytes of messages that compression leaves as they are.</summary>
+    internal RandomBytes Random { get; init; } = new(signatureShare: 0);
 
     /// <summary>The largest size that bytes on the wire can have had before compression.</summary>
     internal long BeforeCompression(long onWire) => _model.Compression is { } compression ? (long)(onWire / compression.Ratio) : onWire;

@@ -43,6 +43,7 @@ internal sealed class SimulatedWorld : IDisposable
         Network = new VirtualNetwork(Kernel, experiment.Network, seeds.Derive("network"), messageCosts)
         {
             Resolution = Granularity.Resolution(experiment.Costs.Quantum),
+            Random = new RandomBytes(WireCompression.SignatureShare(experiment)),
         };
         Recorder = new Recorder(
             new KernelClock(Kernel),
