@@ -63,7 +63,13 @@ public static class ResultCompletion
             : result.Warnings.FirstOrDefault(w => w.Code == Warning.NotCaughtUp);
         Warning? behind = NodesBehind.Of(result) is { } lag ? lag.Warning(RunDiagnosis.OfLag(result, experiment, lag.Nodes[0].Id)) : null;
         Warning? early = ShortWarmup.Of(result, experiment)?.Warning ?? ColdStart.Of(result, experiment);
-        Warning[] found = [.. new[] { stranded, early, behind, QueryWords.Warning(result.Queries) }.OfType<Warning>()];
+        Warning?[] ofLoad =
+        [
+            QueryWords.Warning(result.Queries),
+            OutcomeWords.Failures(result),
+            OutcomeWords.NoEffect(result.Outcomes.Where(counts => experiment.Workload.Mix?.Has(counts.Kind) ?? true)),
+        ];
+        Warning[] found = [.. new[] { stranded, early, behind }.Concat(ofLoad).OfType<Warning>()];
         return [.. found, .. result.Warnings.Where(w => found.All(f => f.Code != w.Code) && !disproved.Contains((w.Code, w.Text)))];
     }
 }

@@ -58,6 +58,8 @@ internal sealed class RunPage(RunResult result, ExperimentDefinition experiment,
         yield return Prose.Beneath(verdict.Beneath);
         if (result.Kinds.Count > 0)
             yield return Columns(new Box(KindWords.Table(result.Kinds)), KindsDrawing.Of(result.Kinds));
+        if (result.Outcomes.Count > 0)
+            yield return new Section(OutcomeWords.Table(result.Outcomes));
         if (result.Queries is { } queries)
             yield return new Section(QueryWords.Table(queries));
         if (ChartsOverTime[Resources].Panels.Count > 0)

@@ -147,6 +147,10 @@ public static class SummaryDocument
             document.Insert(document.IndexOf("thresholds"), "kinds",
                 new JsonObject(result.Kinds.Select(kind => KeyValuePair.Create<string, JsonNode?>(kind.Name, Of(kind)))));
         }
+        if (result.Outcomes.Count > 0)
+            document.Insert(document.IndexOf("thresholds"), "outcomes", OutcomeWords.Document(KindOutcomes.Total("", result.Outcomes)));
+        foreach (KindOutcomes counts in result.Outcomes)
+            document["kinds"]?[counts.Kind]?.AsObject().Add("outcomes", OutcomeWords.Document(counts));
         if (result.Queries is { } queries)
             document.Insert(document.IndexOf("thresholds"), "queries", QueryDocument.Of(queries));
         return document;

@@ -59,6 +59,8 @@ internal static class ConsoleSummary
         yield return new Fact("finality", Finality(result));
         foreach (Fact kind in result.Kinds.Count > 0 ? KindWords.Facts(result.Kinds, hasDetails) : [])
             yield return kind;
+        foreach (Fact outcomes in OutcomeWords.Facts(result.Outcomes, hasDetails))
+            yield return outcomes;
         if (result.Queries is { } queries)
             yield return new Fact("queries", QueryWords.Line(queries));
         if (Findings.Worst(result) is { } fullest)

@@ -121,6 +121,10 @@ public sealed record RunResult
     /// <summary>The figures of each kind of transaction, in the order of the mix; empty if the load has no mix.</summary>
     public IReadOnlyList<KindFigures> Kinds { get; init; } = [];
 
+    /// <summary>What became of the executed transactions of the whole run, by kind; empty if nodes executed none, as in a simulation
+    /// without full detail.</summary>
+    public IReadOnlyList<KindOutcomes> Outcomes { get; init; } = [];
+
     /// <summary>What a simulation projected for a live run; empty without a projection.</summary>
     public IReadOnlyList<ProjectedFigure> Projection { get; init; } = [];
 
@@ -494,6 +498,9 @@ public sealed record Warning(string Code, string Text)
 
     /// <summary>The code for a live run that did more than the disks of its design could.</summary>
     public const string DisksFaster = "live.disks-faster";
+
+    /// <summary>The code for transactions that have failed in the user's application.</summary>
+    internal const string ApplicationFailed = "application.failed";
 
     /// <summary>Code of the warning that names nodes which did not catch up. The first screen always shows it.</summary>
     public const string NotCaughtUp = "run.not-caught-up";

@@ -40,7 +40,8 @@ public static class KindMetrics
     private static (string Kind, string Figure)? Split(string text)
     {
         int dot = text.EndsWith("." + Throughput, StringComparison.Ordinal)
-            ? text.LastIndexOf('.') : text.LastIndexOf(".finality.", StringComparison.Ordinal);
+            ? text.LastIndexOf('.')
+            : Math.Max(text.LastIndexOf(".finality.", StringComparison.Ordinal), text.LastIndexOf(".outcomes.", StringComparison.Ordinal));
         return text.StartsWith(Prefix, StringComparison.Ordinal) && dot > Prefix.Length
             ? (text[Prefix.Length..dot], text[(dot + 1)..]) : null;
     }

@@ -133,6 +133,7 @@ public static class MetricTable
             "goodputTps");
         Add(all, MetricScope.Run, "throughput", MetricUnit.Count, "submitted", "retries", "admitted", "final", "committed", "rejected",
             "abandoned", "committedUnacknowledged", "inFlight", "lost");
+        Add(all, MetricScope.Run, "outcomes", MetricUnit.Count, "applied", "declined", "invalid");
         Distribution(all, "finality");
         Add(all, MetricScope.Run, "finality", MetricUnit.Count, "notFinal");
         Add(all, MetricScope.Run, "finality", MetricUnit.Milliseconds, "waitedMax");

@@ -18,6 +18,7 @@ public sealed class Campaign
     private long _seeds;
     private double _virtualSeconds;
     private Resumptions _resumptions = Resumptions.None;
+    private ApplicationCalls _calls = ApplicationCalls.None;
 
     /// <summary>Creates a campaign that runs a number of seeds at a time in this process.</summary>
     public Campaign(Func<ulong, ScenarioReading> scenarioOf, int jobs)
@@ -105,6 +106,7 @@ public sealed class Campaign
         _virtualSeconds += run.VirtualSeconds;
         _coverage.Add(run.Coverage);
         _resumptions = _resumptions.With(run);
+        _calls = _calls.With(run.Calls);
         if (run.Finding is not { } finding)
             return;
         if (!_failures.TryGetValue(finding.Signature, out SortedList<ulong, SeedRun>? alike))
@@ -117,6 +119,7 @@ public sealed class Campaign
         _skipped.Count, _skipped.Values.FirstOrDefault())
     {
         Resumptions = _resumptions,
+        Calls = _calls,
     };
 
     /// <summary>The job of a seed, or why it has none.</summary>
@@ -139,6 +142,8 @@ public sealed record CampaignResult(long Seeds, double Seconds, double VirtualSe
 {
     /// <summary>How soon commits resumed.</summary>
     public Resumptions Resumptions { get; init; } = Resumptions.None;
+
+    internal ApplicationCalls Calls { get; init; } = ApplicationCalls.None;
 
     /// <summary>The completed share of a campaign with these limits, from 0 to 1.</summary>
     public double ShareOf(ulong first, ulong last, TimeSpan limit) =>

@@ -1,5 +1,6 @@
 using System.Text.Json.Nodes;
 using Aurigraph.Reports.Model;
+using Aurigraph.Reports.Workloads;
 using Aurigraph.Units;
 
 namespace Aurigraph.Fuzzing;
@@ -28,6 +29,12 @@ public static class CampaignDocument
             },
             ["coverage"] = new JsonObject(result.Coverage.Counts.Select(c => KeyValuePair.Create(c.Key, (JsonNode?)c.Value))),
         };
+        if (result.Calls is { Outcomes.Count: > 0 } calls)
+        {
+            document["outcomes"] = new JsonObject(
+                calls.Outcomes.Select(counts => KeyValuePair.Create(counts.Kind, (JsonNode?)OutcomeWords.Document(counts))));
+            document["warnings"] = new JsonArray([.. calls.Warnings.Select(w => new JsonObject { ["code"] = w.Code, ["text"] = w.Text })]);
+        }
         return JsonText.Of(caveats.AddTo(document));
     }
 

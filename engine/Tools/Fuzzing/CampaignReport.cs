@@ -1,5 +1,6 @@
 using System.Globalization;
 using Aurigraph.Reports.Model;
+using Aurigraph.Reports.Workloads;
 using Aurigraph.Units;
 
 namespace Aurigraph.Fuzzing;
@@ -27,11 +28,14 @@ public static class CampaignReport
         {
             Body =
             [
-                new Facts(Effort(result)) { NameWidth = NameWidth },
+                new Facts([.. Calls(result.Calls), .. Effort(result)]) { NameWidth = NameWidth },
                 .. result.Failures.Select((failure, i) => Described(failure, capsules.ElementAtOrDefault(i))),
             ],
         };
     }
+
+    private static IEnumerable<Fact> Calls(ApplicationCalls calls) =>
+        calls.Warnings.Select(w => new Fact("warning", $"{w.Code}: {w.Text}")).Concat(calls.Outcomes.Select(OutcomeWords.Line));
 
     /// <summary>The speed, what was skipped, and the rare events that were reached.</summary>
     private static IEnumerable<Fact> Effort(CampaignResult result)

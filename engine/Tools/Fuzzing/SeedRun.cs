@@ -1,7 +1,7 @@
+using Aurigraph.Applications.Mixes;
 using Aurigraph.Experiment;
 using Aurigraph.Scenarios;
 using Aurigraph.Simulation;
-using Aurigraph.Units;
 
 namespace Aurigraph.Fuzzing;
 
@@ -15,6 +15,8 @@ public sealed record SeedRun(ulong Seed, string Scenario, Finding? Finding, Cove
 {
     /// <summary>The longest time for which a working quorum committed nothing, in longest election timeouts.</summary>
     public double LongestWait { get; init; }
+
+    internal ApplicationCalls Calls { get; init; } = ApplicationCalls.None;
 
     /// <summary>Runs a scenario and judges the result.</summary>
     /// <param name="seed">The seed, for the result.</param>
@@ -31,25 +33,25 @@ public sealed record SeedRun(ulong Seed, string Scenario, Finding? Finding, Cove
     internal static SeedRun Execute(SeedJob job, CancellationToken cancellation)
     {
         var coverage = new Coverage();
-        (Finding? finding, double seconds, double longestWait) = Judge(job.Experiment, coverage, cancellation);
-        return new SeedRun(job.Seed, job.Scenario, finding, coverage, seconds) { LongestWait = longestWait };
-    }
-
-    private static (Finding? Finding, double VirtualSeconds, double LongestWait) Judge(
-        ExperimentDefinition experiment, Coverage coverage, CancellationToken cancellation)
-    {
         try
         {
-            (IReadOnlyList<string> violations, Duration length, double wait) = SimulationRun.Check(experiment, coverage, cancellation);
+            CheckedRun run = SimulationRun.Examine(job.Experiment, coverage, cancellation);
             cancellation.ThrowIfCancellationRequested();
-            return (violations is [var first, ..] ? new Finding(first) : null, length.Seconds, wait);
+            Finding? finding = run.Violations is [var first, ..] ? new Finding(first) : null;
+            TransactionMix? own = job.Experiment.Application is null ? null : job.Experiment.Workload.Mix;
+            return new SeedRun(job.Seed, job.Scenario, finding, coverage, run.Length.Seconds)
+            {
+                LongestWait = run.LongestWait,
+                Calls = new([.. run.Outcomes.Where(counts => own?.Has(counts.Kind) == true)], run.ApplicationFailure, job.Seed),
+            };
         }
         catch (Exception error) when (error is not OperationCanceledException)
         {
             // Whatever the program throws while it simulates a valid scenario is a bug, and the purpose of fuzzing is to find it.
             Exception cause = error.GetBaseException();
             string? place = cause.StackTrace?.Split('\n').FirstOrDefault(l => l.Contains("Aurigraph", StringComparison.Ordinal));
-            return (new Finding($"program error: {cause.GetType().Name} {place?.Trim()}: {cause.Message}"), 0, 0);
+            var finding = new Finding($"program error: {cause.GetType().Name} {place?.Trim()}: {cause.Message}");
+            return new SeedRun(job.Seed, job.Scenario, finding, coverage, VirtualSeconds: 0);
         }
     }
 }

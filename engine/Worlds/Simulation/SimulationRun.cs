@@ -55,10 +55,19 @@ public static class SimulationRun
     public static (IReadOnlyList<string> Violations, Duration Length, double LongestWait) Check(
         ExperimentDefinition experiment, IEventLog? log, CancellationToken cancellation)
     {
+        CheckedRun run = Examine(experiment, log, cancellation);
+        return (run.Violations, run.Length, run.LongestWait);
+    }
+
+    /// <summary>Like <see cref="Check"/>, and also says what became of the transactions.</summary>
+    public static CheckedRun Examine(ExperimentDefinition experiment, IEventLog? log, CancellationToken cancellation)
+    {
         using var world = new SimulatedWorld(experiment, new Trace(), log);
         Run(world, null, cancellation);
         LossAudit.Run(world);
-        return ([.. world.Recorder.Safety.Violations], world.Kernel.Now - VirtualTime.Zero, world.Resumption?.LongestWait ?? 0);
+        return new CheckedRun(
+            [.. world.Recorder.Safety.Violations], world.Kernel.Now - VirtualTime.Zero, world.Resumption?.LongestWait ?? 0,
+            world.Recorder.Outcomes.Figures(experiment.Workload.Mix), world.Full?.Application.Warning);
     }
 
     /// <summary>Runs an experiment and counts the work of its nodes.</summary>

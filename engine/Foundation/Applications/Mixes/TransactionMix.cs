@@ -18,6 +18,9 @@ public sealed record TransactionMix(IReadOnlyList<TransactionKind> Kinds)
     /// <summary>The mean of a figure over all transactions.</summary>
     public double Mean(Func<TransactionKind, double> figure) => Kinds.Sum(kind => kind.Share * figure(kind));
 
+    /// <summary>Whether one of its kinds has this name.</summary>
+    public bool Has(string name) => Kinds.Any(kind => string.Equals(kind.Name, name, StringComparison.Ordinal));
+
     /// <summary>The mix with its CPU times divided by a positive factor.</summary>
     public TransactionMix OnCoresOfSpeed(double speed) =>
         this with { Kinds = [.. Kinds.Select(kind => kind with { CpuNs = kind.CpuNs / speed })] };

@@ -42,9 +42,14 @@ public sealed class CallWatch : IChore
     /// <summary>The call that keeps the node from going on, with a remedy; null if there is none.</summary>
     internal string? Obstacle => _failure ?? _stuck;
 
+    /// <summary>The calls that have failed without stopping the node.</summary>
+    internal FailedCalls Failures { get; } = new();
+
     /// <inheritdoc/>
     public Duration Advance()
     {
+        if (Failures.TakeLine(Describe) is { } failed)
+            _log.Warn(failed);
         string? stuck = null;
         foreach (Slot slot in _slots)
         {

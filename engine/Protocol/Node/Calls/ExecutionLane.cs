@@ -115,7 +115,11 @@ public sealed class ExecutionLane(IApplication application, AccountSettings acco
         TransferOutcome outcome = OutcomeOf(code, transaction);
         Watch?.End(Number); // Not after an exception: the watch then names the call that has stopped the node.
         // A wrong total would stop every node at its next checkpoint.
-        return outcome == TransferOutcome.Applied && total is { } kept && kept != _values.Total ? TransferOutcome.Invalid : outcome;
+        if (outcome == TransferOutcome.Applied && total is { } kept && kept != _values.Total)
+            outcome = TransferOutcome.Invalid;
+        if (outcome == TransferOutcome.Invalid)
+            Watch?.Failures.Add(new RunningCall(_place, transaction.Kind), _values.Failure);
+        return outcome;
     }
 
     private TransferOutcome OutcomeOf(IApplication code, in Transaction transaction) =>

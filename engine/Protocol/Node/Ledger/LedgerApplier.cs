@@ -205,6 +205,7 @@ internal sealed class LedgerApplier(NodeSettings settings, NodePorts ports, IAct
         {
             Batch = execution.Body.Reference.Id,
             Results = execution.Results,
+            Outcomes = _balances is null ? null : OutcomeTally.Of(execution, settings.Accounts!),
             Effects = execution.Effects,
             Contracts = execution.Deployed.Length == 0 ? null : _book.Contracts,
         });

@@ -30,7 +30,7 @@ internal sealed class OutcomeFinder(NodeId self, AccountSettings accounts, int k
                 continue;
             }
             TransferOutcome outcome = execution.Executor is not null ? execution.Outcomes[i - skipped]
-                : TakesNext(execution.Failed, ref failed, i - skipped) ? WhyFailed(transfer) : TransferOutcome.Applied;
+                : TakesNext(execution.Failed, ref failed, i - skipped) ? WhyFailed(transfer, accounts) : TransferOutcome.Applied;
             _executed.Add(transfer, outcome);
             if (isOwn)
                 results[i] = new TransferResult(outcome);
@@ -52,7 +52,8 @@ internal sealed class OutcomeFinder(NodeId self, AccountSettings accounts, int k
         return execution.Nonces.Span[position] == NonceStatus.Used ? TransferOutcome.NonceUsed : TransferOutcome.NonceTooOld;
     }
 
-    private TransferOutcome WhyFailed(in Transfer transfer)
+    /// <summary>The outcome of a plain transfer that had no effect.</summary>
+    internal static TransferOutcome WhyFailed(in Transfer transfer, AccountSettings accounts)
     {
         if (transfer.IsWithin(accounts))
             return TransferOutcome.Uncovered;

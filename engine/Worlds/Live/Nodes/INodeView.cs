@@ -134,6 +134,10 @@ public sealed record NodeReading
     /// <summary>Transactions that this node applied since its process started.</summary>
     public required long TransactionsApplied { get; init; }
 
+    /// <summary>What became of them, by the name of their kind.</summary>
+    internal IReadOnlyDictionary<string, (long Applied, long Declined, long Invalid)> Outcomes { get; init; } =
+        new OutcomeTally().ByName(mix: null);
+
     /// <summary>Transactions that this node admitted.</summary>
     public required long Admitted { get; init; }
 

@@ -159,7 +159,7 @@ internal sealed partial class LiveNode : IAsyncDisposable
         var addresses = new AddressBook(experiment);
         Container container = experiment.Deployment.ContainerOf(Id);
         NodeSettings settings = SettingsOf(experiment, container);
-        var meter = new NodeMeter();
+        var meter = new NodeMeter { Mix = experiment.Workload.Mix };
 
         // The journal closes last: the stores write to it until they have closed.
         MappedJournal? file = _options.JournalFolder is { } folderOf ? _opened.Add(new MappedJournal(folderOf(Id))) : null;

@@ -1,3 +1,4 @@
+using Aurigraph.Applications.Mixes;
 using Aurigraph.Live.Time;
 using Aurigraph.Measurement;
 using Aurigraph.Node.Batches;
@@ -19,6 +20,7 @@ internal sealed class NodeMeter : INodeProbe
     private readonly SortedDictionary<RejectionReason, long> _rejected = [];
     private readonly long[] _buckets = new long[Bounds.Length];
     private readonly LatencyHistogram _finality = new();
+    private readonly OutcomeTally _outcomes = new();
     private double _finalitySum;
     private long _admitted;
     private long _final;
@@ -33,6 +35,9 @@ internal sealed class NodeMeter : INodeProbe
 
     /// <summary>Raised when an invariant is violated.</summary>
     public event Action<Exception>? Broken;
+
+    /// <summary>Names the kinds of transactions; null if the load has only plain transfers.</summary>
+    public TransactionMix? Mix { get; init; }
 
     /// <summary>Last applied index, and the state hash there.</summary>
     public (LogIndex Index, ulong Hash) State
@@ -71,8 +76,7 @@ internal sealed class NodeMeter : INodeProbe
                 OnFinal(final.Batch);
                 break;
             case Executed executed:
-                lock (_gate)
-                    _repeated += executed.Repeated;
+                OnExecuted(executed);
                 break;
             case BalancesChanged balances:
                 lock (_gate)
@@ -116,6 +120,7 @@ internal sealed class NodeMeter : INodeProbe
                 StateHash = _stateHash.ToString("x16"),
                 BalancesHash = _balancesHash?.ToString("x16"),
                 TransactionsApplied = _applied,
+                Outcomes = _outcomes.ByName(Mix),
                 Admitted = _admitted,
                 Final = _final,
                 Rejected = _rejected.ToDictionary(r => r.Key.ToString().ToLowerInvariant(), r => r.Value),
@@ -151,6 +156,16 @@ internal sealed class NodeMeter : INodeProbe
                 foreach (long scheduled in group.Scheduled)
                     Record(new Duration(Math.Max(0, now - scheduled)));
             }
+        }
+    }
+
+    private void OnExecuted(Executed executed)
+    {
+        lock (_gate)
+        {
+            _repeated += executed.Repeated;
+            if (executed.Outcomes is { } outcomes)
+                _outcomes.Add(outcomes);
         }
     }
 

@@ -28,6 +28,7 @@ public sealed class RecordedFigures(Recorder recorder)
             Finality = finality.ToDistribution(),
             Intervals = Intervals(),
             Kinds = recorder.Kinds?.Figures(recorder.Transactions.Unfinished(end), end) ?? [],
+            Outcomes = recorder.Outcomes.Figures(recorder.Mix),
             Queries = experiment.Workload.QueriesPerTransaction > 0 ? recorder.Queries.Figures(end) : null,
             Phases = Phases(),
             Delays = new DelayFigures(recorder.LogWrites.MeanMs, recorder.Transactions.WithoutTimers.ToDistribution().P50),

@@ -39,6 +39,9 @@ public sealed class Recorder(IClock clock, RunWindow window, VotingConfiguration
     /// <summary>Records each kind of transaction; null without a <see cref="Mix"/>.</summary>
     public KindRecorder? Kinds => Mix is null ? null : field ??= new KindRecorder(window, Mix);
 
+    /// <summary>Records what became of executed transactions.</summary>
+    internal OutcomeRecorder Outcomes { get; } = new();
+
     /// <summary>Records standstills.</summary>
     public StandstillRecorder Standstills { get; } = new(heartbeat);
 
@@ -250,6 +253,10 @@ public sealed class Recorder(IClock clock, RunWindow window, VotingConfiguration
         else if (nodeEvent is Durable durable)
         {
             LogWrites.OnDurable(durable.Node, durable.Entries[^1].Index, now);
+        }
+        else if (nodeEvent is Executed executed)
+        {
+            Outcomes.On(executed);
         }
         else if (nodeEvent is LogCompacted compacted)
         {

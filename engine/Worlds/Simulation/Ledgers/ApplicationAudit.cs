@@ -31,7 +31,7 @@ internal sealed class ApplicationAudit(ExperimentDefinition experiment, Action<s
     private string? _firstFailure;
 
     /// <summary>Says that the user's own application has thrown or has used an account that it did not name; null if it has not.</summary>
-    public Warning? Warning => experiment.Application is null || _firstFailure is null ? null : new Warning("application.failed",
+    public Warning? Warning => experiment.Application is null || _firstFailure is null ? null : new(Warning.ApplicationFailed,
         $"{Counted.Of(_failures, "transaction")} failed in the application and changed nothing. The first was {_firstFailure}");
 
     /// <summary>Executes a call.</summary>

@@ -24,6 +24,11 @@ internal static class NodeMetrics
             s => s.Node.Final),
         One("aurigraph_transactions_applied_total", Counter, "Transactions that this node applied, whichever node admitted them.",
             s => s.Node.TransactionsApplied),
+        OfKinds("aurigraph_calls_applied_total", "Executed transactions that took effect, by kind.", counts => counts.Applied),
+        OfKinds("aurigraph_calls_declined_total", "Executed transactions that the application declined, by kind.",
+            counts => counts.Declined),
+        OfKinds("aurigraph_calls_invalid_total", "Executed transactions that were invalid or failed in the application, by kind.",
+            counts => counts.Invalid),
         Many("aurigraph_transactions_rejected_total", Counter, "Transactions that this node rejected, by reason.", "reason",
             s => WithZeros(s.Node.Rejected)),
         new("aurigraph_finality_seconds", Histogram,
@@ -90,6 +95,9 @@ internal static class NodeMetrics
         string name, MetricKind kind, string help, string label, Func<MetricSource, IReadOnlyDictionary<string, long>> values) =>
         new(name, kind, help, s => values(s).OrderBy(v => v.Key, StringComparer.Ordinal)
             .Select(v => new MetricSample("", label, v.Key, v.Value)));
+
+    private static MetricFamily OfKinds(string name, string help, Func<(long Applied, long Declined, long Invalid), long> count) =>
+        new(name, Counter, help, s => s.Node.Outcomes.Select(kind => new MetricSample("", "kind", kind.Key, count(kind.Value))));
 
     private static Dictionary<string, long> WithZeros(IReadOnlyDictionary<string, long> counts)
     {

@@ -31,6 +31,7 @@ internal static class StatsEndpoint
                 ["admitted"] = reading.Admitted,
                 ["finalized"] = reading.Final,
                 ["applied"] = reading.TransactionsApplied,
+                ["outcomes"] = Outcomes(reading),
                 ["rejected"] = reading.Rejected.Values.Sum(),
                 ["rejections"] = JsonReply.Counts(reading.Rejected),
                 ["avgTxSizeBytes"] = identity.TransactionSize + identity.SignatureSize,
@@ -78,6 +79,14 @@ internal static class StatsEndpoint
             ["totalLeaderChanges"] = reading.Elections,
             ["consensusState"] = reading.State,
         }.WithMeasured("avgFinalityLatencyMs", samples == 0 ? null : reading.FinalitySum * 1e3 / samples);
+    }
+
+    private static JsonObject Outcomes(NodeReading reading)
+    {
+        JsonObject kinds = [];
+        foreach ((string kind, (long applied, long declined, long invalid)) in reading.Outcomes)
+            kinds[kind] = new JsonObject { ["applied"] = applied, ["declined"] = declined, ["invalid"] = invalid };
+        return kinds;
     }
 
     private static JsonArray Names(IReadOnlyList<NodeId> nodes) => [.. nodes.Order().Select(n => JsonValue.Create(n.ToString()))];
