@@ -66,6 +66,7 @@ public static class ResultCompletion
         Warning?[] ofLoad =
         [
             QueryWords.Warning(result.Queries),
+            RareKinds.Of(result, experiment),
             OutcomeWords.Failures(result),
             OutcomeWords.NoEffect(result.Outcomes.Where(counts => experiment.Workload.Mix?.Has(counts.Kind) ?? true)),
         ];

@@ -5,15 +5,13 @@ namespace Aurigraph.Reports.Text;
 /// <summary>The name of an experiment's system in sentences.</summary>
 internal static class SystemName
 {
-    /// <summary>"Option B" for the catalog's option-b, "The baseline" for its baseline, or else the name of the deployment. If the
-    /// deployment is inline, the name of the scenario.</summary>
+    /// <summary>The name of the scenario, or "Option B" for option-b and "The baseline" for baseline. The name of the deployment would
+    /// mislead, because other settings on the same hardware can sustain a very different load.</summary>
     public static string Of(ExperimentDefinition experiment)
     {
-        string name = experiment.Deployment.Name;
+        string name = experiment.Name;
         if (name.StartsWith("option-", StringComparison.Ordinal) && name.Length == 8)
             return "Option " + char.ToUpperInvariant(name[^1]);
-        if (name is "inline" or "")
-            name = experiment.Name;
         return name == "baseline" ? "The baseline" : name;
     }
 }

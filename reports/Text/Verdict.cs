@@ -26,11 +26,19 @@ public sealed record Verdict(string Sentence, string Beneath, bool Holds)
         string sentence = RunJudgement.IsUnmeasured(result, experiment)
             ? "The run was interrupted before anything could be measured."
             : Cut(result) + Plan(result, experiment) + ScaleModelText.Lead(result.Slowdown) + Main(result, system, experiment)
-                + Retries(result.Throughput) + Standstill(result, experiment);
+                + Retries(result.Throughput) + Standstill(result, experiment) + UnusedRegions(experiment);
         string[] details =
             [Cause(result), Thresholds(result), Unchecked(result, experiment), Undecided(result), Omitted(result), Next(result)];
         string beneath = string.Join(' ', details.Where(s => s.Length > 0));
         return new Verdict(NamedApplication.After(sentence, experiment), beneath, RunJudgement.Holds(result));
+    }
+
+    /// <summary>Such a run would otherwise pass for a test of long distances.</summary>
+    private static string UnusedRegions(ExperimentDefinition experiment)
+    {
+        bool IsUsed(string end) => NodeId.TryParse(end, out _) || experiment.Deployment.Containers.Any(c => c.Region == end);
+        return experiment.Network.Links.Count == 0 || experiment.Network.Links.Any(link => IsUsed(link.From) && IsUsed(link.To)) ? ""
+            : " The links between regions were not used, because the containers are not spread over the regions of the network.";
     }
 
     private static string Cut(RunResult result) => ClusterText.Losses(result) is { Length: > 0 } losses ? losses

@@ -1,6 +1,7 @@
 using Aurigraph.Experiment;
 using Aurigraph.Scenarios.Keys;
 using Aurigraph.Scenarios.Shapes;
+using Aurigraph.Scenarios.Traces;
 using Aurigraph.Scenarios.Yaml;
 using Aurigraph.Units;
 
@@ -61,13 +62,16 @@ internal static class WorkloadBuilder
     /// <summary>Replaces a trace file by its rates, so that a resolved scenario is self-contained.</summary>
     public static void Complete(KeyValues workload, KeyValues root, ReadContext context)
     {
-        if (!workload.TryGet(WorkloadKeys.Arrival, out Either<ArrivalProcess>? arrival) || arrival.Group is not { } group
-            || !VariantShape.Is(group, WorkloadKeys.TraceForm))
+        if (!workload.TryGet(WorkloadKeys.Arrival, out Either<ArrivalProcess>? arrival) || arrival.Group is not { } group)
             return;
+        Duration warmup = root.GetOr(ScenarioKeys.Warmup, Duration.Zero);
+        Duration loadTime = warmup + root.GetOr(ScenarioKeys.Duration, Duration.Zero);
+        if (TraceOf(workload) is [_, ..] listed)
+            UnseenPeak.Check(listed, StepOf(group), (warmup, loadTime), later: default, context.Warnings);
+        if (!VariantShape.Is(group, WorkloadKeys.TraceForm) || MeasuredFiles.ReadTrace(group, loadTime, context) is not { } load)
+            return;
+        UnseenPeak.Check(load.Rates, load.Step, (warmup, loadTime), load.LaterPeak, context.Warnings);
         var reference = (ScalarNode)group.At(WorkloadKeys.Trace);
-        Duration loadTime = root.GetOr(ScenarioKeys.Warmup, Duration.Zero) + root.GetOr(ScenarioKeys.Duration, Duration.Zero);
-        if (MeasuredFiles.ReadTrace(group, loadTime, context) is not { } load)
-            return;
         KeyValues read = new(WorkloadKeys.RatesForm, group.Node, group.Path);
         string path = read.PathOf(WorkloadKeys.Rates);
         read.Set(WorkloadKeys.Rates,

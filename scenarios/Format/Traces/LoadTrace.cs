@@ -9,6 +9,7 @@ namespace Aurigraph.Scenarios.Traces;
 internal sealed class LoadTrace
 {
     private const long Second = TimeSpan.TicksPerSecond;
+    private const int PeakStepsMax = 1_000_000;
     private const int RateDigits = 9;
 
     private readonly List<LoadInterval> _intervals = [];
@@ -92,7 +93,23 @@ internal sealed class LoadTrace
             Min = rates.Min(),
             Max = rates.Max(),
             ReadAs = _reading.ReadAs + (seconds > 1 && step > _usual ? $", averaged over {seconds} s" : ""),
-        });
+        })
+        {
+            LaterPeak = PeakAfter(rates.Length * step),
+        };
+    }
+
+    /// <summary>Series overlap, so their rates are added up in steps, which are as short as a limited number of them allows.</summary>
+    private (double Rate, Duration At) PeakAfter(long end)
+    {
+        long step = Math.Max(Math.Max(Second, _usual), _length / PeakStepsMax);
+        if (_length - end < Second)
+            return default;
+        double[] rates = new double[(_length / step) + 1];
+        foreach (LoadInterval interval in _intervals)
+            Spread(rates, step, interval with { Start = interval.Start - _start });
+        (int index, double peak) = rates.Index().Skip((int)(end / step)).MaxBy(rate => rate.Item);
+        return (peak, Duration.FromSeconds((double)index * step / Second));
     }
 
     private static LoadLines[] Prepared(LoadLines[] series, LoadValues kind, Table table)

@@ -7,4 +7,8 @@ namespace Aurigraph.Scenarios.Traces;
 /// <param name="Rates">The mean transactions per second in each step, from the first line on.</param>
 /// <param name="Step">The length of a step.</param>
 /// <param name="Reading">What was read.</param>
-internal sealed record SteppedLoad(IReadOnlyList<double> Rates, Duration Step, TableReading Reading);
+internal sealed record SteppedLoad(IReadOnlyList<double> Rates, Duration Step, TableReading Reading)
+{
+    /// <summary>The highest rate after the last step, with its time; the default if the steps cover the whole file.</summary>
+    public (double Rate, Duration At) LaterPeak { get; init; }
+}
