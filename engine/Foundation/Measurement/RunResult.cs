@@ -1,4 +1,5 @@
 using Aurigraph.Measurement.Accuracy;
+using Aurigraph.Measurement.Profiles;
 using Aurigraph.Units;
 
 namespace Aurigraph.Measurement;
@@ -193,6 +194,9 @@ public sealed record RunResult
 
     /// <summary>Containers that cannot run because their fixed memory exceeds their limit; empty if all fit.</summary>
     public required IReadOnlyList<MemoryShortage> MemoryShortages { get; init; }
+
+    /// <summary>What the resources worked on, and where clients waited.</summary>
+    internal RunProfile Profile { get; init; } = RunProfile.Empty;
 }
 
 /// <summary>The machine the run was made on.</summary>
@@ -480,6 +484,23 @@ public sealed record Bottleneck(string Resource, string Where, double Utilisatio
 
     /// <summary>What reports call it.</summary>
     public string Name => Part ?? Resource;
+
+    /// <summary><see cref="Where"/> as data.</summary>
+    internal ResourcePlace Place
+    {
+        get => field is { } known && string.Equals(known.Text, Where, StringComparison.Ordinal) ? known : ResourcePlace.Parse(Where);
+        private init;
+    }
+
+    /// <summary>Compares the public figures.</summary>
+    public bool Equals(Bottleneck? other) =>
+        other is not null && (Resource, Where, Utilisation, Part).Equals((other.Resource, other.Where, other.Utilisation, other.Part));
+
+    /// <inheritdoc/>
+    public override int GetHashCode() => Where.Length;
+
+    internal static Bottleneck At(string resource, ResourcePlace place, double utilisation, string? part = null) =>
+        new(resource, place.Text, utilisation) { Place = place, Part = part };
 }
 
 /// <summary>A warning for the reader.</summary>
@@ -545,6 +566,9 @@ public sealed record StandstillSpan(double StartMs, double EndMs)
     /// <summary>The container of a validator whose disk wrote a whole checkpoint in this time; null if none did, and in a live
     /// run.</summary>
     public string? Checkpointing { get; init; }
+
+    /// <summary>What was busy or stopped for much of this time; null if nothing was, and in a live run.</summary>
+    internal WaitReason? Reason { get; init; }
 }
 
 /// <summary>An interval without a leader that a quorum follows.</summary>

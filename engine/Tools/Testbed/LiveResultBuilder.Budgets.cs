@@ -46,7 +46,7 @@ internal sealed partial class LiveResultBuilder
         from pair in experiment.Deployment.Containers.Zip(containers)
         where facts.Emulation is not null && pair.First.Host is not null
         group pair.Second.CpuUtilisation * CoresOf(pair.First) by experiment.Deployment.HostOf(pair.First)! into host
-        select new Bottleneck("cpu", $"host {host.Key.Id}", host.Sum() / EmulatedCores.BudgetOf(experiment, host.Key));
+        select Bottleneck.At("cpu", ResourcePlace.OfHost(host.Key.Id), host.Sum() / EmulatedCores.BudgetOf(experiment, host.Key));
 
     private static RunResult Warned(RunResult result, Warning? warning) =>
         warning is null ? result : result with { Warnings = [warning, .. result.Warnings] };

@@ -56,6 +56,7 @@ internal sealed partial class LiveResultBuilder(
         {
             Cpu = UsageLog.PerTransaction(run.Usage.Values, _window.Start, _window.End, result.Throughput.CommittedTps),
             MachineSpeed = facts.Speed,
+            Profile = figures.ProfileOfPhases(),
         });
     }
 
@@ -193,14 +194,14 @@ internal sealed partial class LiveResultBuilder(
     private IEnumerable<Bottleneck> Loops() =>
         from node in run.Usage
         let busy = experiment.Live.HardwareSlowdown * node.Value.Between(_window.Start, _window.End).Runtime.LoopNanoseconds
-        select new Bottleneck("cpu", node.Key.ToString(), busy / _window.Length.Nanoseconds) { Part = "event-loop" };
+        select Bottleneck.At("cpu", ResourcePlace.OfNode(node.Key), busy / _window.Length.Nanoseconds, "event-loop");
 
     /// <summary>The cores that the nodes and load drivers of one machine share.</summary>
-    private Bottleneck MachineCores(IRunHost[] shared) => new("cpu", shared switch
+    private Bottleneck MachineCores(IRunHost[] shared) => Bottleneck.At("cpu", shared switch
     {
-        [{ Machine.Id: null }] => "this machine",
-        [var host] => $"host {host.Machine.Id}",
-        _ => $"the machine of {string.Join(", ", shared.Select(h => h.Machine.Id))}",
+        [{ Machine.Id: null }] => new ResourcePlace(PlaceKind.Other, "this machine"),
+        [var host] => ResourcePlace.OfHost(host.Machine.Id!),
+        _ => new ResourcePlace(PlaceKind.Other, $"the machine of {string.Join(", ", shared.Select(h => h.Machine.Id))}"),
     }, shared.Sum(CpuShare));
 
     private double CpuShare(IRunHost host) =>

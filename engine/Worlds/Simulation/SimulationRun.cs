@@ -1,6 +1,7 @@
 using Aurigraph.Experiment;
 using Aurigraph.Measurement;
 using Aurigraph.Simulation.Actors;
+using Aurigraph.Simulation.Profiling;
 using Aurigraph.Simulation.Recording;
 using Aurigraph.Simulation.Threads;
 using Aurigraph.Simulation.World;
@@ -41,10 +42,11 @@ public static class SimulationRun
         Action<RunProgress>? progress = null, CancellationToken cancellation = default)
     {
         using var world = new SimulatedWorld(experiment, new Trace(capturedBlock: capturedBlock), log);
+        world.Profiler = new Profiler(world);
         (bool complete, OperationFigures? operations) = Run(world, progress, cancellation);
         bool violated = world.Recorder.Safety.Violations.Count > 0;
         RunResult result = new ResultBuilder(world, identity, partial: !complete && !violated, operations).Build();
-        return new SimulationOutcome(result, world.Trace.Blocks) { Captured = world.Trace.Captured };
+        return new SimulationOutcome(world.Profiler.AddTo(result), world.Trace.Blocks) { Captured = world.Trace.Captured };
     }
 
     /// <summary>Runs an experiment only to see whether it breaks a property. This is faster than to measure it as well.</summary>
@@ -193,9 +195,21 @@ public static class SimulationRun
     {
         while (world.Resumption is { } judge && judge.NextLook <= until)
         {
-            if (!world.Kernel.RunUntil(judge.NextLook, cancellation))
+            if (!RunProfiled(world, judge.NextLook, cancellation))
                 return false;
             world.Recorder.Safety.Note(judge.Look());
+        }
+        return RunProfiled(world, until, cancellation);
+    }
+
+    /// <summary>The profiler also looks between events.</summary>
+    private static bool RunProfiled(SimulatedWorld world, VirtualTime until, CancellationToken cancellation)
+    {
+        while (world.Profiler?.History is { } history && history.NextLook <= until)
+        {
+            if (!world.Kernel.RunUntil(history.NextLook, cancellation))
+                return false;
+            history.Look();
         }
         return world.Kernel.RunUntil(until, cancellation);
     }

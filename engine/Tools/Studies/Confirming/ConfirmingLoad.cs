@@ -65,12 +65,10 @@ internal sealed record ConfirmingLoad(ExperimentDefinition Design, double Tps, d
     /// <summary>Whether two runs are limited by the same resource of the same role. Chance decides between containers that are
     /// alike.</summary>
     public bool AreSame(Bottleneck one, Bottleneck other) =>
-        string.Equals(one.Name, other.Name, StringComparison.Ordinal) && RolesAt(one.Where).Intersect(RolesAt(other.Where)).Any();
+        string.Equals(one.Name, other.Name, StringComparison.Ordinal) && RolesAt(one.Place).Intersect(RolesAt(other.Place)).Any();
 
-    private IEnumerable<NodeRole> RolesAt(string place) => Design.Deployment.Containers
-        .Where(c => c.Nodes.Select(node => node.ToString()).Append(c.Id).Append(c.Host)
-            .Contains(place.Split(' ')[^1], StringComparer.Ordinal))
-        .Select(c => c.Role);
+    private IEnumerable<NodeRole> RolesAt(ResourcePlace place) =>
+        Design.Deployment.Containers.Where(c => place.IsAt(c.Id, c.Host, c.Nodes)).Select(c => c.Role);
 
     private static Duration Longest(params double[] seconds) => Duration.FromMilliseconds(Math.Ceiling(seconds.Max() * 1e3));
 }

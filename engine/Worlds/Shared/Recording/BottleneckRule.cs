@@ -43,20 +43,27 @@ public static class BottleneckRule
     /// <summary>The cores, NICs and disks. A host comes before its containers, and stands for their NICs and disks.</summary>
     public static IEnumerable<Bottleneck> Hardware(IReadOnlyList<HostFigures> hosts, IReadOnlyList<ContainerFigures> containers) =>
     [
-        .. hosts.SelectMany(h => Machine($"host {h.Id}", h.CpuUtilisation, h.EgressUtilisation, h.IngressUtilisation, h.DiskUtilisation)),
+        .. hosts.SelectMany(h =>
+            Machine(ResourcePlace.OfHost(h.Id), h.CpuUtilisation, h.EgressUtilisation, h.IngressUtilisation, h.DiskUtilisation)),
         .. containers.SelectMany(c => hosts.FirstOrDefault(h => h.Id == c.Host) is { } host
-            ? [new Bottleneck("cpu", c.Id, c.CpuUtilisation), .. OtherNic(c, host)]
-            : Machine(c.Id, c.CpuUtilisation, c.EgressUtilisation, c.IngressUtilisation, c.DiskUtilisation)),
+            ? [Of("cpu", c, c.CpuUtilisation), .. OtherNic(c, host)]
+            : Machine(ResourcePlace.OfContainer(c.Id), c.CpuUtilisation, c.EgressUtilisation, c.IngressUtilisation, c.DiskUtilisation)),
     ];
 
     /// <summary>With <c>networkHost</c>, a container does not use the NIC of its host.</summary>
     private static Bottleneck[] OtherNic(ContainerFigures container, HostFigures host) =>
         (container.EgressUtilisation, container.IngressUtilisation) == (host.EgressUtilisation, host.IngressUtilisation) ? []
-        : [new("egress", container.Id, container.EgressUtilisation), new("ingress", container.Id, container.IngressUtilisation)];
+        : [Of("egress", container, container.EgressUtilisation), Of("ingress", container, container.IngressUtilisation)];
 
-    private static Bottleneck[] Machine(string name, double cpu, double egress, double ingress, double disk) =>
-        [new("cpu", name, cpu), new("egress", name, egress), new("ingress", name, ingress), new("disk", name, disk)];
+    private static Bottleneck[] Machine(ResourcePlace place, double cpu, double egress, double ingress, double disk) =>
+    [
+        Bottleneck.At("cpu", place, cpu), Bottleneck.At("egress", place, egress), Bottleneck.At("ingress", place, ingress),
+        Bottleneck.At("disk", place, disk),
+    ];
 
     private static Bottleneck MemoryOf(ContainerFigures container) =>
-        new("memory", container.Id, Math.Min(1, (double)container.MemoryPeak / container.MemoryLimit));
+        Of("memory", container, Math.Min(1, (double)container.MemoryPeak / container.MemoryLimit));
+
+    private static Bottleneck Of(string resource, ContainerFigures container, double utilisation) =>
+        Bottleneck.At(resource, ResourcePlace.OfContainer(container.Id), utilisation);
 }

@@ -1,5 +1,6 @@
 using Aurigraph.Experiment;
 using Aurigraph.Measurement;
+using Aurigraph.Measurement.Profiles;
 using Aurigraph.Units;
 
 namespace Aurigraph.Worlds.Recording;
@@ -57,6 +58,12 @@ public sealed class RecordedFigures(Recorder recorder)
             MemoryShortages = [],
         };
     }
+
+    /// <summary>The profile of a run that knows in which phase its transactions waited, but not what was busy meanwhile.</summary>
+    internal RunProfile ProfileOfPhases() => RunProfile.Empty with
+    {
+        Transactions = recorder.Transactions.Waits.Profile(one => [new WaitPart(one.Phase, new WaitReason(WaitCause.Unmeasured), one.Ms)]),
+    };
 
     /// <summary>Returns the longest time in the measurement window for which one node could not apply entries.</summary>
     public double LongestStallMs(VirtualTime end) => recorder.Stalls.Values.Select(c => c.Held(end).Milliseconds).DefaultIfEmpty(0).Max();
@@ -129,7 +136,7 @@ public sealed class RecordedFigures(Recorder recorder)
     {
         // A validator has a window only if its limit on batches in flight held back references while it was the leader.
         IEnumerable<Bottleneck> windows = recorder.Windows.Select(w =>
-            new Bottleneck("window", w.Key.Role == NodeRole.Validator ? $"leader {w.Key}" : w.Key.ToString(), w.Value.Share(end)));
+            Bottleneck.At("window", ResourcePlace.OfNode(w.Key, leads: w.Key.Role == NodeRole.Validator), w.Value.Share(end)));
         string? refusing = world.Resources.Where(s => Refused(s) > 0).MaxBy(Refused)?.Container;
         // The cores of a host that only has services are reserved, not measured.
         IEnumerable<string?> reserved = experiment.Deployment.Infrastructure.Select(service => service.Host)

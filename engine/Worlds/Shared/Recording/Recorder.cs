@@ -1,6 +1,7 @@
 using Aurigraph.Applications.Mixes;
 using Aurigraph.Checkers;
 using Aurigraph.Measurement;
+using Aurigraph.Measurement.Profiles;
 using Aurigraph.Node.Events;
 using Aurigraph.Node.Ports;
 using Aurigraph.Units;
@@ -32,6 +33,9 @@ public sealed class Recorder(IClock clock, RunWindow window, VotingConfiguration
 
     /// <summary>Records queries of balances.</summary>
     public QueryRecorder Queries => field ??= new QueryRecorder(window, Commits);
+
+    /// <summary>The phases of queries, which only a simulation knows.</summary>
+    internal WaitRecorder QueryWaits { get; } = new(WaitPhase.Request);
 
     /// <summary>The kinds of transactions to tell apart; null for none.</summary>
     public TransactionMix? Mix { get; init; }

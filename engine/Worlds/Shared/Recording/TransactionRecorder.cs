@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using Aurigraph.Experiment;
 using Aurigraph.Measurement;
+using Aurigraph.Measurement.Profiles;
 using Aurigraph.Node.Batches;
 using Aurigraph.Node.Events;
 using Aurigraph.Node.Ports;
@@ -34,6 +35,9 @@ public sealed class TransactionRecorder(RunWindow window, StandstillRecorder sta
 
     /// <summary>Finality less the time in the open batch, and less the <see cref="AppendWaits"/> after the leader had the batch.</summary>
     public LatencyHistogram WithoutTimers { get; } = new();
+
+    /// <summary>The phases of quick and of slow transactions.</summary>
+    internal WaitRecorder Waits { get; } = new(WaitPhase.Admission);
 
     /// <summary>When leaders waited to fill their appends.</summary>
     public AppendWaits AppendWaits { get; } = new();
@@ -227,6 +231,7 @@ public sealed class TransactionRecorder(RunWindow window, StandstillRecorder sta
                 Divide(mean, group, batch, stamp, now, phases);
             for (int i = 0; i < phases.Length; i++)
                 Phases[i].Record(phases[i], counted);
+            Waits.Add(node, mean, phases, counted, isRetry: group.Attempt > 0);
             SubmitToCommit.Record(now - mean - phases[^1], counted);
             WithoutTimers.Record(Duration.Max(Duration.Zero, now - mean - phases[1] - waited), counted);
         }

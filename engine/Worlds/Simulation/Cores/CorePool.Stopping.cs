@@ -44,6 +44,7 @@ public sealed partial class CorePool
         if (paused.Pauses++ > 0)
             return;
         _pausedProcesses++;
+        paused.PausedAt = _kernel.Now;
         Disband();
         for (int i = 0; i < _cores.Length; i++)
         {
@@ -83,6 +84,7 @@ public sealed partial class CorePool
         if (!resumed.IsPaused || --resumed.Pauses > 0)
             return;
         _pausedProcesses--;
+        resumed.Paused += _kernel.Now - resumed.PausedAt;
         foreach (WorkQueue held in resumed.Held)
         {
             while (held.Count > 0)
@@ -101,6 +103,10 @@ public sealed partial class CorePool
     /// <summary>Whether the process of a node is paused.</summary>
     /// <param name="node">Index of the node within the container, from 0.</param>
     public bool IsPaused(int node) => _nodes[node].Process.IsPaused;
+
+    /// <summary>How long the process of a node has been paused so far.</summary>
+    internal Duration PausedTime(int node) =>
+        _nodes[node].Process.Paused + (IsPaused(node) ? _kernel.Now - _nodes[node].Process.PausedAt : Duration.Zero);
 
     /// <summary>Completes work without a cost: now, or when the pause of its process ends.</summary>
     private void Free(int slot)

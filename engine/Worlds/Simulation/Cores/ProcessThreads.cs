@@ -1,3 +1,5 @@
+using Aurigraph.Units;
+
 namespace Aurigraph.Simulation.Cores;
 
 /// <summary>The threads of one process, and its work that waits for something other than a core.</summary>
@@ -23,6 +25,12 @@ internal sealed class ProcessThreads
 
     /// <summary>Whether the process is paused.</summary>
     public bool IsPaused => Pauses > 0;
+
+    /// <summary>When its latest pause began.</summary>
+    public VirtualTime PausedAt { get; set; }
+
+    /// <summary>The length of all pauses that have ended.</summary>
+    public Duration Paused { get; set; }
 
     /// <summary>Threads that have a job.</summary>
     public int Used { get; set; }

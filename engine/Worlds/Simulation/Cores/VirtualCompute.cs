@@ -1,7 +1,9 @@
 using Akka.Actor;
 using Aurigraph.Applications.Mixes;
 using Aurigraph.Experiment;
+using Aurigraph.Measurement.Profiles;
 using Aurigraph.Node.Ports;
+using Aurigraph.Simulation.Profiling;
 using Aurigraph.Simulation.Storage;
 using Aurigraph.Simulation.Threads;
 using Aurigraph.Simulation.Time;
@@ -31,6 +33,9 @@ internal sealed class VirtualCompute(
     /// <inheritdoc cref="BatchTimes.Of"/>
     public BatchTimes? Batches { get; init; }
 
+    /// <summary>Gets the CPU time of the jobs.</summary>
+    public required NodeWork Work { get; init; }
+
     /// <summary>The most threads that execute a batch; at least 1.</summary>
     public int LanesMax { get; init; } = 1;
 
@@ -43,6 +48,7 @@ internal sealed class VirtualCompute(
     public void Charge(in ComputeJob job)
     {
         Duration cost = CostOf(job);
+        Book(Work.JobsOnLoop, job, cost);
         Threads!.Loop.Charge(Count(Threads.Meter, job, isOnLoop: true) + cost.Nanoseconds);
         if (job.Kind != ComputeKind.Apply)
             return;
@@ -85,6 +91,7 @@ internal sealed class VirtualCompute(
     private void HandOver(in ComputeJob job, IActorRef replyTo, object completion)
     {
         Duration cost = CostOf(job);
+        Book(Work.JobsElsewhere, job, cost);
         bool applies = job.Kind == ComputeKind.Apply;
         if (applies)
             state.Hold(job.Items);
@@ -177,6 +184,13 @@ internal sealed class VirtualCompute(
             default:
                 return 0;
         }
+    }
+
+    private void Book(WorkTimes times, in ComputeJob job, Duration cost)
+    {
+        double contracts = job.HasCalls ? TimeOf(job)?.ContractsNs ?? 0 : 0;
+        times[WorkKind.Contracts] += contracts;
+        times[NodeWork.KindOf(job.Kind)] += cost.Nanoseconds - contracts;
     }
 
     private Duration CostOf(in ComputeJob job)

@@ -1,3 +1,4 @@
+using Aurigraph.Measurement.Profiles;
 using Aurigraph.Simulation.Time;
 
 namespace Aurigraph.Simulation.Disk;
@@ -28,6 +29,9 @@ internal sealed class DiskOperation
 
     /// <summary>The size of each block in a scattered read; 0 for sequential operations.</summary>
     public double BytesPerBlock { get; set; }
+
+    /// <summary>What it is for.</summary>
+    public WorkKind Work { get; set; }
 
     /// <summary>The kind of traffic, which determines its queue.</summary>
     public DiskTraffic Traffic { get; set; }

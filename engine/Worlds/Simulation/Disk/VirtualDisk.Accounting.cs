@@ -1,3 +1,5 @@
+using Aurigraph.Measurement.Profiles;
+using Aurigraph.Simulation.Time;
 using Aurigraph.Units;
 
 namespace Aurigraph.Simulation.Disk;
@@ -6,6 +8,7 @@ namespace Aurigraph.Simulation.Disk;
 /// bytes count when their transfer ends.</content>
 public sealed partial class VirtualDisk
 {
+    private readonly BookedTime[] _work = [.. Enumerable.Range(0, (int)WorkKind.LogReads + 1).Select(_ => new BookedTime())];
     private bool _busy;
     private VirtualTime _busyCountedAt;
     private long _busyTime;
@@ -59,13 +62,29 @@ public sealed partial class VirtualDisk
         }
     }
 
+    /// <summary>How long the device has served one kind of work so far, up to <see cref="WorkKind.LogReads"/>. The time that a fault adds
+    /// is left out.</summary>
+    internal Duration TimeOn(WorkKind work) => _work[(int)work].DoneBy(_kernel.Now);
+
+    /// <summary>Divides a transfer among the operations in service, by their bytes.</summary>
+    private void BookWork(Duration transfer)
+    {
+        double bytes = 0;
+        for (DiskOperation? operation = _inService.First; operation is not null; operation = operation.Next)
+            bytes += NextPiece(operation);
+        for (DiskOperation? operation = _inService.First; operation is not null && bytes > 0; operation = operation.Next)
+            _work[(int)operation.Work].Book(_kernel.Now, new Duration((long)(transfer.Nanoseconds * (NextPiece(operation) / bytes))));
+        _work[(int)WorkKind.Syncs].Book(_kernel.Now, _syncTime);
+    }
+
     private void Drop(DiskOperation operation)
     {
         _dropped++;
         _bytesDropped += operation.Remaining;
     }
 
-    private long BusyTime => _busyTime + (_busy ? (_kernel.Now - _busyCountedAt).Nanoseconds : 0);
+    /// <summary>How long the disk has been busy so far, in nanoseconds.</summary>
+    internal long BusyTime => _busyTime + (_busy ? (_kernel.Now - _busyCountedAt).Nanoseconds : 0);
 
     private void SetBusy(bool busy) => (_busyTime, _busyCountedAt, _busy) = (BusyTime, _kernel.Now, busy);
 

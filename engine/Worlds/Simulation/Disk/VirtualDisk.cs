@@ -1,4 +1,5 @@
 using Aurigraph.Experiment;
+using Aurigraph.Measurement.Profiles;
 using Aurigraph.Simulation.Time;
 using Aurigraph.Units;
 
@@ -69,32 +70,36 @@ public sealed partial class VirtualDisk : IKernelEvent
     /// <param name="bytes">Not negative.</param>
     /// <param name="completion">Fires when the bytes are durable. Completions of a node fire in the order of its writes.</param>
     /// <param name="argument">Passed to the completion.</param>
-    public void Write(int node, long bytes, IKernelEvent completion, long argument = 0)
+    public void Write(int node, long bytes, IKernelEvent completion, long argument = 0) =>
+        Write(WorkKind.LogWrites, node, bytes, completion, argument);
+
+    /// <summary>The same for other bytes than the log's.</summary>
+    internal void Write(WorkKind work, int node, long bytes, IKernelEvent completion, long argument = 0)
     {
         if (_settings.Sync != SyncMode.None)
         {
-            Enqueue(DiskTraffic.Durable, Accept(node, bytes, completion, argument));
+            Enqueue(DiskTraffic.Durable, work, Accept(node, bytes, completion, argument));
             return;
         }
         DiskOperation operation = Accept(node, bytes, null, 0);
         _kernel.Post(new EarlyCompletion(this, node, operation.Incarnation, completion), argument);
-        Enqueue(DiskTraffic.Background, operation);
+        Enqueue(DiskTraffic.Background, work, operation);
     }
 
-    /// <summary>Like <see cref="Write"/>, for a piece of a checkpoint. Later writes overtake it as far as
+    /// <summary>Writes a piece of a checkpoint and makes it durable. Later writes overtake it as far as
     /// <see cref="DiskSettings.SyncOvertaking"/> says.</summary>
     public void WriteLarge(int node, long bytes, IKernelEvent completion, long argument = 0)
     {
         if (_settings.Sync == SyncMode.None || _settings.SyncOvertaking == 0)
         {
-            Write(node, bytes, completion, argument);
+            Write(WorkKind.Checkpoints, node, bytes, completion, argument);
             return;
         }
         // A small write waits for two slices of each large one: the slice in service, and the slice in its own group.
         double slices = Math.Round(2 / Math.Max(1 - _settings.SyncOvertaking, 2.0 / SlicesMax));
         DiskOperation operation = Accept(node, bytes, completion, argument);
         operation.Slice = (long)Math.Ceiling(bytes / slices);
-        Enqueue(DiskTraffic.Durable, operation);
+        Enqueue(DiskTraffic.Durable, WorkKind.Checkpoints, operation);
     }
 
     /// <summary>Writes bytes in the background, without a sync.</summary>
@@ -103,7 +108,11 @@ public sealed partial class VirtualDisk : IKernelEvent
     /// <param name="completion">Fires when the bytes are written; may be null.</param>
     /// <param name="argument">Passed to the completion.</param>
     public void WriteBehind(int node, long bytes, IKernelEvent? completion = null, long argument = 0) =>
-        Enqueue(DiskTraffic.Background, Accept(node, bytes, completion, argument));
+        WriteBehind(WorkKind.StateWrites, node, bytes, completion, argument);
+
+    /// <summary>The same for other bytes than the state store's.</summary>
+    internal void WriteBehind(WorkKind work, int node, long bytes, IKernelEvent? completion, long argument = 0) =>
+        Enqueue(DiskTraffic.Background, work, Accept(node, bytes, completion, argument));
 
     /// <summary>Reads bytes that something waits for.</summary>
     /// <param name="node">Index of the node among those that share the disk, from 0.</param>
@@ -116,7 +125,7 @@ public sealed partial class VirtualDisk : IKernelEvent
     {
         DiskOperation operation = Accept(node, bytes, completion, argument);
         (operation.Reads, operation.NotBeforeNs) = (true, ClockOf(node) + latency.Nanoseconds);
-        Enqueue(DiskTraffic.Read, operation);
+        Enqueue(DiskTraffic.Read, WorkKind.LogReads, operation);
     }
 
     /// <summary>Reads scattered blocks.</summary>
@@ -131,7 +140,7 @@ public sealed partial class VirtualDisk : IKernelEvent
         DiskOperation operation = Accept(node, bytes, completion, 0, reads: true);
         (operation.BytesPerBlock, operation.NotBeforeNs) = ((double)bytes / blocks, ClockOf(node) + latency.Nanoseconds);
         _randomReads += blocks;
-        Enqueue(DiskTraffic.Read, operation);
+        Enqueue(DiskTraffic.Read, WorkKind.StateReads, operation);
     }
 
     /// <summary>Reads bytes in the background.</summary>
@@ -140,7 +149,7 @@ public sealed partial class VirtualDisk : IKernelEvent
     /// <param name="completion">Fires when the bytes are read.</param>
     /// <param name="argument">Passed to the completion.</param>
     public void ReadBehind(int node, long bytes, IKernelEvent completion, long argument = 0) =>
-        Enqueue(DiskTraffic.Background, Accept(node, bytes, completion, argument, reads: true));
+        Enqueue(DiskTraffic.Background, WorkKind.StateWrites, Accept(node, bytes, completion, argument, reads: true));
 
     /// <summary>Whether writes take no time apart from syncs.</summary>
     internal bool IsUnlimited => _settings.Bandwidth.IsUnlimited;
@@ -187,9 +196,9 @@ public sealed partial class VirtualDisk : IKernelEvent
         return operation;
     }
 
-    private void Enqueue(DiskTraffic traffic, DiskOperation operation)
+    private void Enqueue(DiskTraffic traffic, WorkKind work, DiskOperation operation)
     {
-        operation.Traffic = traffic;
+        (operation.Traffic, operation.Work) = (traffic, work);
         Queue(operation);
         ServeNext();
     }
@@ -233,7 +242,9 @@ public sealed partial class VirtualDisk : IKernelEvent
         }
         ChangeWaiting(-_inService.Count);
         _syncTime = EndsWithSync(_inService) ? DrawSync() : Duration.Zero;
-        _kernel.PostAfter(TransferTime(_inService) + _syncTime, this);
+        Duration transfer = TransferTime(_inService);
+        BookWork(transfer);
+        _kernel.PostAfter(transfer + _syncTime, this);
     }
 
     private static bool EndsWithSync(DiskQueue served)

@@ -48,6 +48,7 @@ internal sealed class QueriedLedger
             passage.Fail();
             return;
         }
+        passage.ArrivedAt = _world.Kernel.Now;
         _waiting.Enqueue(passage);
         if (_apply.HasJob && _world.Full is null)
             _node.Threads?.Loop.Charge(0); // The loop wakes to queue the request.

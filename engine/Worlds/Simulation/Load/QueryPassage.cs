@@ -21,6 +21,9 @@ internal sealed class QueryPassage(int count, Action<QueryPassage>[] stages, Act
     /// <summary>The last entry that their answer includes, once the ledger has read it.</summary>
     public LogIndex Applied { get; set; }
 
+    /// <summary>When they reached the ledger.</summary>
+    public VirtualTime ArrivedAt { get; set; }
+
     /// <summary>Enters the next stage, unless the queries have failed.</summary>
     public void Fire(long argument)
     {

@@ -56,7 +56,7 @@ internal sealed class QueryPath : IQueryTarget
     /// <inheritdoc/>
     public void Ask(int queries, Action<LogIndex?> answered)
     {
-        long number = _asked++;
+        (long number, VirtualTime askedAt) = (_asked++, _clients.Now);
         var passage = new QueryPassage(queries, _stages, End) { WakeUps = _traffic.IsPublic && _underWay.Count == 0 ? 1 : 0 };
         _underWay.Add(number, passage);
         _requests += _traffic.Requests(queries);
@@ -67,7 +67,8 @@ internal sealed class QueryPath : IQueryTarget
 
         void End(LogIndex? applied)
         {
-            _underWay.Remove(number);
+            if (_underWay.Remove(number, out QueryPassage? ended) && applied is not null)
+                RecordWaits(ended, askedAt);
             _requests -= _traffic.Requests(queries);
             _clients.At(_clients.Now, () => answered(applied));
         }
@@ -79,6 +80,15 @@ internal sealed class QueryPath : IQueryTarget
         _ledger.Drop();
         foreach (QueryPassage passage in _underWay.Values.ToArray())
             passage.Fail();
+    }
+
+    private void RecordWaits(QueryPassage answered, VirtualTime askedAt)
+    {
+        Duration latency = _world.Experiment.Workload.ClientLatency;
+        VirtualTime sentAt = askedAt - latency;
+        ReadOnlySpan<Duration> phases = [answered.ArrivedAt - sentAt, _clients.Now + latency - answered.ArrivedAt];
+        if (sentAt - VirtualTime.Zero >= _world.Experiment.Warmup)
+            _world.Recorder.QueryWaits.Add(_node.Id, sentAt, phases, answered.Count, isRetry: false);
     }
 
     private void Serve(QueryPassage passage)

@@ -101,6 +101,7 @@ internal sealed partial class Connection
         {
             ref MessageSlot slot = ref _messages[_messages.Head];
             Duration cost = _network.Costs.ToReceive(slot.Size, slot.CompressedFrom);
+            _to.Node.CompressionNs += slot.CompressedFrom * _network.Costs.DecompressPerByteNs;
             if (cost > Duration.Zero)
             {
                 _paysReceiveCost = true;

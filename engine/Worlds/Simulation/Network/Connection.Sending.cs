@@ -28,6 +28,7 @@ internal sealed partial class Connection
         {
             ref MessageSlot slot = ref _messages[_ready];
             Duration cost = _network.Costs.ToSend(slot.Size, slot.CompressedFrom);
+            _from.Node.CompressionNs += slot.CompressedFrom * _network.Costs.CompressPerByteNs;
             if (cost > Duration.Zero)
             {
                 _paysSendCost = true;

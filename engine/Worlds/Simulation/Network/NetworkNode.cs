@@ -46,6 +46,9 @@ public sealed class NetworkNode
         Counts.LostBytes,
         Counts.RefusedMessages);
 
+    /// <summary>The CPU time of compressing and decompressing its messages so far, in nanoseconds.</summary>
+    internal double CompressionNs { get; set; }
+
     internal string Name { get; }
 
     internal int Index { get; }

@@ -30,10 +30,11 @@ internal sealed class PartUsage
                 AddConnections(path);
         }
         foreach (SharedLink link in world.Network.SharedLinks)
-            _readings.TryAdd(new Part("egress", "link", link.ToString()), (link.Usage.Busy, _at));
+            _readings.TryAdd(new Part("egress", "link", new ResourcePlace(PlaceKind.Other, link.ToString())), (link.Usage.Busy, _at));
         foreach (SimulatedGateway gateway in world.Gateways.All)
         {
-            string where = world.Gateways.All.Count == 1 ? ClientTraffic.GatewayName : $"host {gateway.Host}";
+            ResourcePlace where = world.Gateways.All.Count == 1
+                ? new(PlaceKind.Other, ClientTraffic.GatewayName) : ResourcePlace.OfHost(gateway.Host);
             if (gateway.Busy is { } busy)
                 _readings[new Part("cpu", "gateway", where)] = (busy, _at);
         }
@@ -47,14 +48,14 @@ internal sealed class PartUsage
             (Duration busyBefore, VirtualTime since) =
                 earlier._readings.TryGetValue(part, out (Duration, VirtualTime) before) ? before : (Duration.Zero, earlier._at);
             double running = Math.Max(1, (at - since).Nanoseconds);
-            yield return new Bottleneck(part.Resource, part.Where, (busy - busyBefore).Nanoseconds / running) { Part = part.Name };
+            yield return Bottleneck.At(part.Resource, part.Where, (busy - busyBefore).Nanoseconds / running, part.Name);
         }
     }
 
     /// <summary>Each connection of a path has the limit to itself.</summary>
     private void AddConnections(NetworkPath path)
     {
-        string ends = $"{path.From.Id} to {path.To.Id}";
+        ResourcePlace ends = new(PlaceKind.Other, $"{path.From.Id} to {path.To.Id}");
         foreach (TrafficClass connection in Enum.GetValues<TrafficClass>())
             _readings[new Part("egress", "link", ends, connection)] = (path.Limited(connection).DoneBy(_at), _at);
     }
@@ -62,12 +63,12 @@ internal sealed class PartUsage
     private void AddThreads(NodeId node, NodeThreads threads)
     {
         VirtualTime at = threads.Loop.RunningTime;
-        _readings[new Part("cpu", "event-loop", node.ToString())] = (threads.Loop.Work, at);
+        _readings[new Part("cpu", "event-loop", ResourcePlace.OfNode(node))] = (threads.Loop.Work, at);
         if (node.Role == NodeRole.Business)
             return;
         string writer = node.Role == NodeRole.Slim ? "archive-writer" : "log-writer";
-        _readings[new Part("cpu", writer, node.ToString())] = (threads.Writer.Work, at);
+        _readings[new Part("cpu", writer, ResourcePlace.OfNode(node))] = (threads.Writer.Work, at);
     }
 
-    private sealed record Part(string Resource, string Name, string Where, TrafficClass? Connection = null);
+    private sealed record Part(string Resource, string Name, ResourcePlace Where, TrafficClass? Connection = null);
 }

@@ -42,7 +42,6 @@ internal sealed class ResultBuilder(SimulatedWorld world, RunIdentity identity, 
             Cpu = CpuFigures.Of(containers.Sum(c => c.CpuUtilisation * c.Cores), result.Throughput.CommittedTps),
             FinalityCorrected = _recorder.Transactions.FinalityCorrected(world.Experiment.Workload, _end)?.ToDistribution(),
             Steadiness = result.Steadiness! with { Fills = world.Fills.Series(), Lags = world.Lags.Series() },
-            Standstills = [.. result.Standstills.Select(span => span with { Checkpointing = Checkpointing(span) })],
             FullDisks = world.Disks.Full,
             LostGateways = world.Gateways.Lost,
             Traffic = world.Usage.End.TrafficSince(world.Usage.Start),
@@ -59,28 +58,15 @@ internal sealed class ResultBuilder(SimulatedWorld world, RunIdentity identity, 
         double bytesPerSecond = result.Throughput.CommittedTps * world.Experiment.TransactionBytes;
         double bodyBytes = result.Batches.MeanTransactions.GetValueOrDefault() * world.Experiment.TransactionBytes;
         return StreamFeed.All(world.Experiment, longest.Leader)
-            .Select(feed => new Bottleneck("window", feed.Subscriber.ToString(), Math.Min(1, feed.Use(bytesPerSecond, bodyBytes)))
-            {
-                Part = Bottleneck.StreamWindow,
-            })
+            .Select(feed => Bottleneck.At(
+                "window", ResourcePlace.OfNode(feed.Subscriber), Math.Min(1, feed.Use(bytesPerSecond, bodyBytes)), Bottleneck.StreamWindow))
             .MaxBy(window => window.Utilisation);
-    }
-
-    /// <summary>The container of a validator whose disk was writing a whole checkpoint for much of a standstill; null if there is
-    /// none.</summary>
-    private string? Checkpointing(StandstillSpan span)
-    {
-        double Overlap((VirtualTime Start, VirtualTime End) write) =>
-            Math.Max(0, Math.Min(write.End.Milliseconds, span.EndMs) - Math.Max(write.Start.Milliseconds, span.StartMs));
-        return world.Nodes.Where(node => node.WholeWrites.Sum(Overlap) > (span.EndMs - span.StartMs) / 4)
-            .SelectMany(writer => world.Containers.Where(other => other.Disk == writer.Container.Disk))
-            .FirstOrDefault(container => container.Definition.Role == NodeRole.Validator)?.Definition.Id;
     }
 
     /// <summary>How busy the volumes on hosts are. The figures of a host stand only for its own disk.</summary>
     private IEnumerable<Bottleneck> Volumes(IReadOnlyList<ContainerFigures> containers) => containers
         .Where((_, i) => world.Containers[i].Definition is { Host: not null, Volume: not null })
-        .Select(c => new Bottleneck("disk", c.Id, c.DiskUtilisation));
+        .Select(c => Bottleneck.At("disk", ResourcePlace.OfContainer(c.Id), c.DiskUtilisation));
 
     /// <summary>How busy applying is on each validator; nothing waits for other nodes to apply. On saturated cores, applying is busy only
     /// because it waits for them.</summary>
@@ -94,8 +80,8 @@ internal sealed class ResultBuilder(SimulatedWorld world, RunIdentity identity, 
         {
             if (node.Id.Role != NodeRole.Validator || saturated.Contains(node.Container.Definition.Id))
                 continue;
-            string where = node.Id == _recorder.Leadership.Leader ? $"leader {node.Id}" : node.Id.ToString();
-            yield return new Bottleneck("apply", where, (end.Nodes[i].Apply - start.Nodes[i].Apply).Nanoseconds / length);
+            var where = ResourcePlace.OfNode(node.Id, leads: node.Id == _recorder.Leadership.Leader);
+            yield return Bottleneck.At("apply", where, (end.Nodes[i].Apply - start.Nodes[i].Apply).Nanoseconds / length);
         }
     }
 

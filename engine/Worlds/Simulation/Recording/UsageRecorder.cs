@@ -36,6 +36,7 @@ internal sealed class UsageRecorder : IKernelEvent
     /// <inheritdoc/>
     public void Fire(long argument)
     {
+        _world.Profiler?.OnEdgeOfWindow();
         if (argument == 0)
             (_start, _partsAtStart) = (UsageSnapshot.Of(_world), new PartUsage(_world));
         else

@@ -1,5 +1,6 @@
 using Akka.Actor;
 using Aurigraph.Consensus.Log;
+using Aurigraph.Measurement.Profiles;
 using Aurigraph.Node.Ports;
 using Aurigraph.Simulation.Disk;
 using Aurigraph.Simulation.Threads;
@@ -21,7 +22,7 @@ internal sealed class VirtualArchive(VirtualDisk disk, int node, WriterThread? w
         Bytes += bytes;
         var stored = TellEvent.From(_tells, replyTo, completion);
         if (writer is null)
-            disk.WriteBehind(node, bytes, stored);
+            disk.WriteBehind(WorkKind.Archive, node, bytes, stored);
         else
             writer.Write(bytes, stored);
     }

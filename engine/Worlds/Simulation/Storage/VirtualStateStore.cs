@@ -1,5 +1,6 @@
 using Akka.Actor;
 using Aurigraph.Experiment;
+using Aurigraph.Measurement.Profiles;
 using Aurigraph.Node.Ledger;
 using Aurigraph.Node.Ports;
 using Aurigraph.Simulation.Cores;
@@ -14,11 +15,7 @@ namespace Aurigraph.Simulation.Storage;
 /// Flushed state is merged later. When merging falls behind, flushes wait, and when the write buffers are full, so does applying.</summary>
 internal sealed class VirtualStateStore : IStateStore
 {
-    /// <summary>The number of whole checkpoints whose times are kept, to explain standstills.</summary>
-    private const int WholeWritesMax = 256;
-
     private readonly VirtualDisk _disk;
-    private readonly Kernel _kernel;
     private readonly int _onDisk;
     private readonly StoreShape _shape;
     private readonly double _bytesPerTransaction;
@@ -27,7 +24,6 @@ internal sealed class VirtualStateStore : IStateStore
     private readonly ICorePool _cores;
     private readonly NodeThreads? _threads;
     private readonly Pool<TellEvent> _tells;
-    private readonly Queue<WholeWrite> _wholeWrites = new();
     private LedgerState? _durable;
     private double _accountsRead;
     private double _flushed;
@@ -57,7 +53,7 @@ internal sealed class VirtualStateStore : IStateStore
         double bytesPerTransaction,
         NodeThreads? threads = null)
     {
-        (_kernel, _cores, _threads) = (kernel, cores, threads);
+        (_cores, _threads) = (cores, threads);
         (_disk, _onDisk, _shape, IsDurable, _bytesPerTransaction) = (disk, onDisk, shape, isDurable, bytesPerTransaction);
         _compaction = new Compaction(disk, cores, node, onDisk, shape) { Shared = threads?.Pools.Merge };
         _flushing = threads is null ? null : new Flushing(threads, shape);
@@ -87,9 +83,6 @@ internal sealed class VirtualStateStore : IStateStore
 
     /// <summary>Bytes of state that were flushed but not merged yet.</summary>
     public long Debt => _compaction.Debt;
-
-    /// <summary>When the latest whole checkpoints were being written.</summary>
-    public IEnumerable<(VirtualTime Start, VirtualTime End)> WholeWrites => _wholeWrites.Select(write => (write.Start, write.End));
 
     /// <summary>A young ledger has fewer transfers to remember.</summary>
     private long RecentBytes => (long)(_shape.Model.RecentBytes * Math.Min(1, _transactions / RecentTransfers.Capacity));
@@ -129,9 +122,6 @@ internal sealed class VirtualStateStore : IStateStore
         if (model.Whole is { } whole)
         {
             var write = new WholeWrite(this, whole.Bytes, new CheckpointCompletion(this, state, 0, durable));
-            if (_wholeWrites.Count == WholeWritesMax)
-                _wholeWrites.Dequeue();
-            _wholeWrites.Enqueue(write);
             write.Fire(WholeWrite.Written);
             return;
         }
@@ -232,14 +222,8 @@ internal sealed class VirtualStateStore : IStateStore
 
         private long _left = bytes;
 
-        public VirtualTime Start { get; } = store._kernel.Now;
-
-        /// <summary>When its latest piece was written.</summary>
-        public VirtualTime End { get; private set; }
-
         public void Fire(long argument)
         {
-            End = store._kernel.Now;
             long piece = Math.Min(_left, WholeCheckpoint.PieceBytes);
             if (argument == Written && store._threads is { Meter: var meter, Index: var node })
             {
@@ -252,7 +236,7 @@ internal sealed class VirtualStateStore : IStateStore
             if (piece > 0)
                 store._disk.WriteLarge(store._onDisk, piece, this, Written);
             else
-                store._disk.Write(store._onDisk, SwitchBytes + store.RecentBytes, kept);
+                store._disk.Write(WorkKind.Checkpoints, store._onDisk, SwitchBytes + store.RecentBytes, kept);
         }
     }
 
@@ -290,7 +274,8 @@ internal sealed class VirtualStateStore : IStateStore
         public void Fire(long argument)
         {
             StoreModel model = store._shape.Model;
-            store._disk.Write(store._onDisk, (long)Math.Round(bytes * model.LoggedPerByte) + store.RecentBytes, kept);
+            long logged = (long)Math.Round(bytes * model.LoggedPerByte) + store.RecentBytes;
+            store._disk.Write(WorkKind.StateWrites, store._onDisk, logged, kept);
             store._disk.WriteBehind(store._onDisk, (long)Math.Round(bytes * model.FlushedPerByte));
         }
     }

@@ -35,6 +35,9 @@ internal sealed class NodeThreads(CorePool cores, int index, NodeLoop loop, Writ
     /// <summary>Counts the node's work.</summary>
     public WorkMeter Meter => loop.Meter;
 
+    /// <summary>The accounts that the loop has taken from the cache itself.</summary>
+    public double LookupsOnLoop => _lookupsOnLoop;
+
     /// <summary>Whether the node runs.</summary>
     public bool IsUp { get; set; }
 

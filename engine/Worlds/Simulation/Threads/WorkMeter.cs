@@ -55,6 +55,9 @@ internal sealed class WorkMeter(NodeCosts costs, SeededGenerator? scatter = null
     public void Set(Operation operation, double total, bool isOnLoop) =>
         (isOnLoop ? _onLoop : _elsewhere)[FirstJob + (int)operation] = total;
 
+    /// <summary>The CPU time of one cost so far, in nanoseconds.</summary>
+    public double Spent(NodeCost cost, bool isOnLoop) => costs.Of(cost) * (isOnLoop ? _onLoop : _elsewhere)[(int)cost];
+
     /// <summary>The counts so far.</summary>
     public WorkCounts Read(Duration busy) => new(Named(_onLoop), Named(_elsewhere), busy);
 

@@ -1,4 +1,5 @@
 using Aurigraph.Experiment;
+using Aurigraph.Measurement.Profiles;
 using Aurigraph.Ordering;
 using Aurigraph.Simulation.Cores;
 using Aurigraph.Simulation.Disk;
@@ -57,7 +58,7 @@ internal sealed class WriterThread(Kernel kernel, CorePool cores, int node, Node
 
     /// <summary>Creates the thread of an archive, which the disk writes in the background.</summary>
     public static WriterThread OfArchive(CorePool cores, int node, NodeLoop loop, VirtualDisk disk, int onDisk) =>
-        new(disk.Kernel, cores, node, loop, (bytes, completion, argument) => disk.WriteBehind(onDisk, bytes, completion, argument));
+        new(disk.Kernel, cores, node, loop, (bytes, done, argument) => disk.WriteBehind(WorkKind.Archive, onDisk, bytes, done, argument));
 
     /// <summary>Queues a write. Completions fire in the order of the writes.</summary>
     public void Write(long bytes, IKernelEvent completion)

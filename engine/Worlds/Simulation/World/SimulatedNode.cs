@@ -14,6 +14,7 @@ using Aurigraph.Simulation.Cores;
 using Aurigraph.Simulation.Load;
 using Aurigraph.Simulation.Network;
 using Aurigraph.Simulation.Peers;
+using Aurigraph.Simulation.Profiling;
 using Aurigraph.Simulation.Recording;
 using Aurigraph.Simulation.Storage;
 using Aurigraph.Simulation.Threads;
@@ -150,9 +151,6 @@ internal sealed class SimulatedNode : IOperationTarget
     /// <summary>The size of the existing accounts in bytes.</summary>
     public long StateBytes => _state.StateBytes;
 
-    /// <inheritdoc cref="VirtualStateStore.WholeWrites"/>
-    public IEnumerable<(VirtualTime Start, VirtualTime End)> WholeWrites => _state.WholeWrites;
-
     /// <summary>Bytes of state that were flushed but not merged yet.</summary>
     public long StoreDebt => _state.Debt;
 
@@ -190,6 +188,12 @@ internal sealed class SimulatedNode : IOperationTarget
 
     /// <summary>The node's work so far; null if the cost table does not describe this project's node.</summary>
     public WorkCounts? Work => _threads?.Read(Store);
+
+    /// <summary>What it has spent its CPU time on.</summary>
+    public NodeWork Times => field ??= new NodeWork(this, _experiment.Costs);
+
+    /// <summary>Whether looking up accounts has taken longer than applying so far.</summary>
+    public bool WaitsForAccounts => _state.Reader.Busy > _apply.BusyUntil(_kernel.Now);
 
     /// <summary>Its threads; null if the cost table does not describe them.</summary>
     public NodeThreads? Threads => _threads;
@@ -241,6 +245,7 @@ internal sealed class SimulatedNode : IOperationTarget
                 _state.Reader,
                 _settings.IsOrigin ? _settings.Validators.Except(_settings.Joining).Count(v => v != Id) : 0)
             {
+                Work = Times,
                 Threads = _threads,
                 Driver = _driver,
                 Batches = _batchTimes,

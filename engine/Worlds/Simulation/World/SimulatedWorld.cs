@@ -6,6 +6,7 @@ using Aurigraph.Simulation.Faults;
 using Aurigraph.Simulation.Load;
 using Aurigraph.Simulation.Network;
 using Aurigraph.Simulation.Peers;
+using Aurigraph.Simulation.Profiling;
 using Aurigraph.Simulation.Recording;
 using Aurigraph.Simulation.Threads;
 using Aurigraph.Simulation.Time;
@@ -115,6 +116,9 @@ internal sealed class SimulatedWorld : IDisposable
 
     /// <summary>Use of resources over time.</summary>
     public HardwareReader Resources { get; }
+
+    /// <summary>Measures the causes of waiting; null in a run that is only checked or counted.</summary>
+    public Profiler? Profiler { get; set; }
 
     /// <summary>Availability of the nodes.</summary>
     public HealthRecorder Health { get; }
