@@ -10,4 +10,5 @@ internal static class CauseKinds
     public const string Snapshot = "snapshot", Publisher = "publisher";
     public const string Cut = "cut", NodeDown = "node-down", GatewayDown = "gateway-down", NoQuorum = "no-quorum", Fault = "fault";
     public const string Elections = "elections", Warmup = "warm-up";
+    public const string Latency = "latency", Timer = "timer";
 }

@@ -41,12 +41,13 @@ internal sealed class Evidence(RunResult result, ExperimentDefinition experiment
     public static string Times(int factor) => factor == 2 ? "twice" : $"{NumberFormat.WordInside(factor)} times";
 
     /// <summary>The containers at a place that a bottleneck names: a container, a host, or a node. Empty for other places.</summary>
-    public Container[] At(string place)
-    {
-        string name = place.Split(' ')[^1];
-        bool isNode = NodeId.TryParse(name, out NodeId node);
-        return [.. Deployment.Containers.Where(c => isNode ? c.Nodes.Contains(node) : c.Id == name || c.Host == name)];
-    }
+    public Container[] At(ResourcePlace place) => [.. Deployment.Containers.Where(c => place.IsAt(c.Id, c.Host, c.Nodes))];
+
+    /// <summary>The container with an ID; empty if there is none.</summary>
+    public Container[] At(string containerId) => At(ResourcePlace.OfContainer(containerId));
+
+    /// <summary>The override for cores that are <see cref="Factor"/> times as fast.</summary>
+    public string FasterCores => $"machine.coreSpeed={Changes.Number(experiment.Machine.CoreSpeed * Factor)}";
 
     /// <summary>All containers with the role of one of these. They do the same work, and any validator can become the leader, so a
     /// remedy must change all of them.</summary>

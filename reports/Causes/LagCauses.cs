@@ -86,7 +86,7 @@ internal sealed class LagCauses(Evidence run)
         bool isBehind = LagOf(publisher) >= Explains * LagOf(node);
         Diagnosis? found = faults.FirstOrDefault(f => f.Nodes.Contains(publisher)) is { } fault
             ? _faults.Plain(fault, $"held up {publisher}")
-            : busiest.Utilisation >= LoadShares.Saturated && (isBehind || busiest.Resource == "egress") ? _resources.Of(busiest)
+            : busiest.Utilisation >= LoadShares.Saturated && (isBehind || busiest.Resource is "egress" or "disk") ? _resources.Of(busiest)
             : isBehind ? Of(publisher) : null;
         return found is null ? null : found with { Kind = CauseKinds.Publisher, Cause = $"{lead} {found.Cause}" };
     }
@@ -97,7 +97,7 @@ internal sealed class LagCauses(Evidence run)
         double applying = container.Role == NodeRole.Slim ? 0
             : StoreModel.Of(run.Experiment, container).ApplySecondsPerTransaction * run.Result.Throughput.CommittedTps;
         if (applying >= Math.Max(RateShareMin, own.Utilisation))
-            return _resources.Apply($"{node} applies transactions more slowly than they are committed.", container);
+            return new CpuCauses(run, $"{node} applies transactions more slowly than they are committed.", use: null).Apply(container);
         if (run.Result.Bottleneck.Utilisation >= LoadShares.Saturated && _resources.Of(run.Result.Bottleneck) is { } elsewhere)
             return elsewhere;
         if (own.Utilisation >= RateShareMin && _resources.Of(own) is { } busy)

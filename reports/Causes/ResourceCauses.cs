@@ -1,6 +1,9 @@
 using Aurigraph.Experiment;
 using Aurigraph.Experiment.Faults;
 using Aurigraph.Measurement;
+using Aurigraph.Measurement.Profiles;
+using Aurigraph.NetworkModels;
+using Aurigraph.Reports.Profiles;
 using Aurigraph.Reports.Text;
 using Aurigraph.Units;
 
@@ -9,11 +12,6 @@ namespace Aurigraph.Reports.Causes;
 /// <summary>Explains why a resource is saturated, and how to relieve it.</summary>
 internal sealed class ResourceCauses(Evidence run)
 {
-    /// <summary>Below this share of the cores, checking signatures is not worth naming.</summary>
-    private const double SignatureShareMin = 0.3;
-
-    private const int ParallelismMax = 1_024;
-
     private ExperimentDefinition Scenario => run.Experiment;
 
     private string Times => Evidence.Times(run.Factor);
@@ -21,8 +19,17 @@ internal sealed class ResourceCauses(Evidence run)
     /// <summary>The diagnosis for a busy resource; null if it is none.</summary>
     public Diagnosis? Of(Bottleneck busy)
     {
-        string use = LossCause.Use(busy), finding = $"{char.ToUpperInvariant(use[0])}{use[1..]}.";
-        Container[] here = run.At(busy.Where);
+        string load = LossCause.Use(busy);
+        return Of(busy, $"{char.ToUpperInvariant(load[0])}{load[1..]}.");
+    }
+
+    /// <summary>The same, after sentences that say why the resource matters. What it spent its time on decides the remedy.</summary>
+    public Diagnosis? Of(Bottleneck busy, string lead)
+    {
+        ResourceUse? use = run.Result.Profile.UseOf(busy);
+        string finding = use is null ? lead : $"{lead} {WorkWords.Sentence(use)}{MixCauses.Of(run, use.Largest)}";
+        Container[] here = run.At(busy.Place);
+        var cpu = new CpuCauses(run, finding, use);
         return busy switch
         {
             { Part: "gateway" } => Gateway(finding),
@@ -31,21 +38,17 @@ internal sealed class ResourceCauses(Evidence run)
             // Only a live run has places that are not in the scenario.
             _ when here.Length == 0 => Evidence.Found(CauseKinds.Cores, $"{finding} All nodes and the clients share that machine.",
                 "Run a slowed scale model with `--slowdown auto`, or spread the nodes over machines with `--cluster`."),
-            { Part: not null } => Thread(finding, here[0]),
-            { Resource: "disk" } => new StorageCauses(run).Busy(busy.Where, finding),
-            { Resource: "cpu" } => Cores(finding, here, isHost: here.All(c => c.Id != busy.Where)),
-            { Resource: "apply" } => Apply(finding, here[0]),
+            { Part: "log-writer" or "archive-writer" } when WaitsMostlyForDisk(busy, here[0]) =>
+                new StorageCauses(run).Busy(ResourcePlace.OfContainer(here[0].Id), lead, WorkKind.LogWrites),
+            { Part: not null } => cpu.Thread(here[0]),
+            { Resource: "disk" } => new StorageCauses(run).Busy(busy.Place, finding, use?.Largest),
+            { Resource: "cpu" } => cpu.Cores(here, isHost: busy.Place.Kind == PlaceKind.Host),
+            { Resource: "apply" } => cpu.Apply(here[0]),
             { Resource: "memory" } => Memory(finding, here),
             { Resource: "window" } => Window(finding),
-            _ => Nic(finding, here, isSending: busy.Resource == "egress"),
+            _ => Nic(finding, here, isReplicating: busy.Resource == "egress" && use?.Largest is null or WorkKind.Replication),
         };
     }
-
-    /// <summary>The diagnosis for a busy resource that keeps queries from being answered. More threads that apply would not help: the
-    /// event loop reads the balances that are in memory.</summary>
-    public Diagnosis? OfQueries(Bottleneck busy) =>
-        busy.Resource == "apply" && !Scenario.Storage.IsOnDisk && run.At(busy.Where) is [var container, ..]
-            ? Thread($"The ledger of {busy.Where} answers queries between its batches, and has no time left.", container) : Of(busy);
 
     /// <summary>The busiest of the cores, the NIC and the disk of a container.</summary>
     public Bottleneck Busiest(string containerId)
@@ -54,10 +57,12 @@ internal sealed class ResourceCauses(Evidence run)
         if (c is null)
             return new Bottleneck("none", "", 0);
         double host = run.Result.Hosts.FirstOrDefault(h => h.Id == c.Host)?.CpuUtilisation ?? 0;
+        var own = ResourcePlace.OfContainer(c.Id);
         Bottleneck[] all =
         [
-            new("cpu", c.Id, c.CpuUtilisation), new("cpu", $"host {c.Host}", host), new("disk", c.Id, c.DiskUtilisation),
-            new("egress", c.Id, c.EgressUtilisation), new("ingress", c.Id, c.IngressUtilisation),
+            Bottleneck.At("cpu", own, c.CpuUtilisation), Bottleneck.At("cpu", ResourcePlace.OfHost(c.Host ?? ""), host),
+            Bottleneck.At("disk", own, c.DiskUtilisation), Bottleneck.At("egress", own, c.EgressUtilisation),
+            Bottleneck.At("ingress", own, c.IngressUtilisation),
         ];
         return all.MaxBy(b => b.Utilisation)!;
     }
@@ -104,80 +109,19 @@ internal sealed class ResourceCauses(Evidence run)
             $"Make room for {NumberFormat.Count(larger)} transactions in each mempool.", overrides);
     }
 
-    /// <summary>For a node that is slow at applying entries.</summary>
-    public Diagnosis Apply(string finding, Container container)
-    {
-        var store = StoreModel.Of(Scenario, container);
-        if (store.ReadSecondsPerTransaction > store.ExecuteSecondsPerTransaction && Scenario.Storage.IsOnDisk)
-        {
-            return new StorageCauses(run).BalancesInMemory(
-                $"{finding} The node waits for balances from its state store, whose cache serves {NumberFormat.Percent(store.HitRatio)} "
-                + "of the reads.");
-        }
-        ExecutionModel work = store.Execution;
-        if (work.ParallelNs == 0 || work.IsHotOn(store.Parallelism))
-        {
-            string why = work.ParallelNs == 0 ? "The transactions are too short to gain from threads."
-                : $"{NumberFormat.Percent(work.HotNs / work.ParallelNs)} of the work changes one account, and cannot run in parallel.";
-            return Evidence.Found(CauseKinds.Apply, $"{finding} {why}",
-                work.ParallelNs == 0 ? "Use faster cores." : "Spread that work over more accounts, or use faster cores.",
-                FormattableString.Invariant($"machine.coreSpeed={Scenario.Machine.CoreSpeed * run.Factor}"));
-        }
-        int lanes = Math.Min(ParallelismMax, Scenario.ApplyParallelism * run.Factor);
-        Container[] few = [.. run.Deployment.Containers.Where(c => c.Role != NodeRole.Slim && c.Cores < lanes * c.Nodes.Count)];
-        return Evidence.Found(CauseKinds.Apply,
-            $"{finding} A node applies {NumberFormat.Plural(store.Parallelism, "transaction")} at a time, and each takes "
-                + $"{NumberFormat.Short(store.ApplyNs / 1e3)} µs on average.",
-            $"Apply {lanes} transactions at a time{(few.Length > 0 ? ", on more cores" : "")}. "
-                + "Those that share an account still wait for each other.",
-            [$"node.applyParallelism={lanes}", .. run.Changes.Cores(few, run.Factor)]);
-    }
-
-    /// <summary>For cores that are saturated, or whose quota runs out.</summary>
-    public Diagnosis Cores(string finding, Container[] here, bool isHost)
-    {
-        Container[] peers = run.Peers(here), admitting = [.. run.Deployment.Containers.Where(c => c.Role == Scenario.Workload.SubmitTo)];
-        double coreSlowdown = run.Result.EmulatesHardware ? Scenario.Live.Slowdown : 1;
-        double checks = run.Result.Throughput.OfferedTps * coreSlowdown * Scenario.Costs.VerifySignatureNs / 1e9;
-        double cores = run.Deployment.CoresOf(admitting);
-        int nodes = here.Sum(c => c.Nodes.Count);
-        string why = here.Any(admitting.Contains) && checks > SignatureShareMin * cores
-            ? $" Checking the signatures of the offered load takes {Changes.Number(Changes.Rounded(checks))} cores, and "
-                + $"{Evidence.Roles(admitting)} have {Changes.Number(cores)}."
-            : nodes > 1 ? $" {NumberFormat.Word(nodes)} nodes share those cores." : "";
-        // A larger host helps by itself only if its containers may use the new cores.
-        bool isHostEnough = isHost && here.Sum(c => c.Cores) >= run.Factor * run.Deployment.HostOf(here[0])!.Cores;
-        return Evidence.Found(CauseKinds.Cores, finding + why,
-            $"Give {(isHostEnough ? "the hosts" : Evidence.Roles(peers))} {Times} as many cores.",
-            isHostEnough ? run.Changes.HostCores(peers, run.Factor) : run.Changes.Cores(peers, run.Factor));
-    }
-
     /// <summary>For admitting nodes whose serial section is busy, which no bottleneck shows; null if it is not.</summary>
     public Diagnosis? SerialSection()
     {
         NodeId[] origins = [.. run.Deployment.Nodes(Scenario.Workload.SubmitTo)];
         double nanoseconds = Scenario.Costs.SerialNs(run.Deployment.Nodes(NodeRole.Validator).Count());
         double share = nanoseconds / 1e9 * run.Result.Throughput.CommittedTps / (Scenario.Workload.ToLeader ? 1 : origins.Length);
-        return share < LossCause.Queueing ? null : Thread(
-            $"An admitting node spends {NumberFormat.Short(nanoseconds / 1e3)} µs on each transaction in its serial section.",
-            run.Deployment.ContainerOf(origins[0]));
+        string finding = $"An admitting node spends {NumberFormat.Short(nanoseconds / 1e3)} µs on each transaction in its serial section.";
+        return share < LossCause.Queueing ? null : new CpuCauses(run, finding, use: null).Thread(run.Deployment.ContainerOf(origins[0]));
     }
 
-    private Diagnosis Thread(string finding, Container container)
-    {
-        string cause = $"{finding} That work runs on a single thread, so more cores do not help.";
-        if (container.Role != NodeRole.Business || Scenario.Workload.SubmitTo != NodeRole.Business)
-        {
-            return Evidence.Found(CauseKinds.Thread, cause, $"Use cores that are {Times} as fast, or lower the load.",
-                $"machine.coreSpeed={Changes.Number(Scenario.Machine.CoreSpeed * run.Factor)}");
-        }
-        Container[] peers = run.Peers([container]);
-        return Evidence.Found(CauseKinds.Thread, cause, "Spread the clients over twice as many business nodes, with twice the memory.",
-        [
-            .. run.Changes.OfContainers(peers, "nodes", c => Changes.Number(2 * c.Nodes.Count)),
-            .. run.Changes.Memory(peers, c => c.Memory * 2),
-        ]);
-    }
+    /// <summary>A writer is also busy while the disk takes its bytes.</summary>
+    private bool WaitsMostlyForDisk(Bottleneck writer, Container container) =>
+        run.Result.Containers.Any(c => c.Id == container.Id && c.DiskUtilisation > writer.Utilisation / 2);
 
     private Diagnosis Gateway(string finding)
     {
@@ -188,17 +132,24 @@ internal sealed class ResourceCauses(Evidence run)
             run.Changes.GatewayCores(run.Factor));
     }
 
-    private Diagnosis Link(string finding)
+    /// <summary>For a link that is narrow or loses packets.</summary>
+    public Diagnosis Link(string finding)
     {
-        Bandwidth usual = Scenario.Network.Default.Bandwidth;
+        IEnumerable<string> Better(string path, LinkModel link)
+        {
+            if (!link.Bandwidth.IsUnlimited)
+                yield return $"{path}.bandwidth={Changes.BitRate(link.Bandwidth.BitsPerSecond * run.Factor)}";
+            if (link.Loss > 0)
+                yield return $"{path}.loss=0";
+        }
+
         return Evidence.Found(CauseKinds.Link, $"{finding} Its bandwidth, or its packet loss, limits what crosses it.",
-            $"Give the link {Times} the bandwidth, or less packet loss.",
-            usual.IsUnlimited ? [] : [$"network.default.bandwidth={Changes.BitRate(usual.BitsPerSecond * run.Factor)}"]);
+            $"Give the link {Times} the bandwidth, or less packet loss.", Better("network.default", Scenario.Network.Default));
     }
 
-    private Diagnosis Nic(string finding, Container[] here, bool isSending)
+    private Diagnosis Nic(string finding, Container[] here, bool isReplicating)
     {
-        if (isSending && here.Any(c => c.Role == NodeRole.Validator) && Scenario.Consensus.Dissemination == DisseminationMode.Leader
+        if (isReplicating && here.Any(c => c.Role == NodeRole.Validator) && Scenario.Consensus.Dissemination == DisseminationMode.Leader
             && Scenario.Workload.SubmitTo == NodeRole.Business && run.Deployment.Nodes(NodeRole.Business).Skip(2).Any())
         {
             return Evidence.Found(CauseKinds.Nic, $"{finding} The leader sends every transaction to every follower.",
@@ -210,9 +161,7 @@ internal sealed class ResourceCauses(Evidence run)
             [.. run.Changes.OfHosts(peers, "nic", host => host.Nic is { IsUnlimited: false } nic ? Faster(nic) : null)];
         if (!Scenario.Network.Nic.IsUnlimited && peers.Any(c => run.Deployment.HostOf(c)?.Nic is null))
             overrides.Add($"network.nic={Faster(Scenario.Network.Nic)}");
-        string why = isSending ? "Its nodes send a copy of each transaction to every node that they serve."
-            : "Each of its nodes receives its own copy of every transaction.";
-        return Evidence.Found(CauseKinds.Nic, $"{finding} {why}", $"Use NICs with {Times} the bandwidth.", overrides);
+        return Evidence.Found(CauseKinds.Nic, finding, $"Use NICs with {Times} the bandwidth.", overrides);
     }
 
     private Diagnosis Window(string finding)

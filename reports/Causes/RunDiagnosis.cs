@@ -1,6 +1,8 @@
 using Aurigraph.Experiment;
 using Aurigraph.Measurement;
+using Aurigraph.Measurement.Profiles;
 using Aurigraph.Reports.Judgement;
+using Aurigraph.Reports.Profiles;
 using Aurigraph.Reports.Text;
 using Aurigraph.Units;
 
@@ -35,7 +37,8 @@ public static class RunDiagnosis
             RunFinding.QueriesUnanswered => Queries(run),
             _ when !RunJudgement.IsCarried(result) => Overload(run),
             _ when result.Stranded is { } stranded => OfLag(run, stranded.Nodes[0]),
-            _ => Standstill(run) ?? SlowFinality(run),
+            _ when MissedLimit.Of(run) is { } missed => Slow(run, missed) ?? Standstill(run) ?? Busiest(run),
+            _ => Standstill(run),
         };
     }
 
@@ -63,24 +66,19 @@ public static class RunDiagnosis
         Bottleneck busiest = run.Result.Bottleneck;
         Diagnosis? found = LossCause.Reason(run.Result, run.Experiment) switch
         {
-            LossReason.NodesDown => new FaultCauses(run).NodeDown(),
+            LossReason.NodesDown => Unreachable(run),
             LossReason.GatewaysDown => new FaultCauses(run).GatewayDown(),
             LossReason.Standstill => Standstill(run),
             LossReason.Resource => resources.Of(busiest),
             LossReason.Fault => new FaultCauses(run).Of(LossCause.LongFault(run.Result, run.Experiment)!),
-            LossReason.Mempool => resources.SerialSection() ?? resources.Mempool(),
+            LossReason.Mempool when !LossCause.HasLongQueue(run.Result, run.Experiment) => resources.SerialSection() ?? resources.Mempool(),
             _ => resources.SerialSection(),
         };
-        return found ?? (busiest.Utilisation >= Queueing || busiest.Resource == "memory" ? resources.Of(busiest) : SlowFinality(run));
+        return found ?? Busiest(run) ?? Slow(run, MissedLimit.OfAll(areQueries: false)) ?? resources.Of(busiest);
     }
 
-    private static Diagnosis? Queries(Evidence run)
-    {
-        RunResult result = run.Result;
-        if (result.Bottleneck.Utilisation < Queueing)
-            return result.Faults.MaxBy(f => f.EndMs - f.StartMs) is { } fault ? new FaultCauses(run).Of(fault) : null;
-        return new ResourceCauses(run).OfQueries(result.Bottleneck);
-    }
+    private static Diagnosis? Queries(Evidence run) => run.Result.Faults.Count > 0 ? Busiest(run) ?? LongestFault(run)
+        : Slow(run, MissedLimit.OfAll(areQueries: true)) ?? Busiest(run);
 
     private static Diagnosis? Standstill(Evidence run)
     {
@@ -101,21 +99,17 @@ public static class RunDiagnosis
         }
         if (result.Bottleneck.Utilisation >= LoadShares.Saturated && !RunJudgement.IsCarried(result))
             return new ResourceCauses(run).Of(result.Bottleneck);
-        if (span.Checkpointing is { } container)
-            return new StorageCauses(run).Checkpoints(container);
+        // An election keeps nothing busy, but a stop or a checkpoint may have set it off.
+        if (span.Reason is { } reason && (!isLeaderless || reason is { Cause: WaitCause.Pause or WaitCause.Quota } or { Work: not null }))
+        {
+            var wait = new WaitPart(WaitPhase.Ordering, reason, span.EndMs - span.StartMs);
+            return new WaitCauses(run).Of(wait, $"Transactions spent much of the longest standstill {WaitWords.Spent(wait)}.", limitMs: 0);
+        }
         if (StandstillCause.IsStall(result, span))
             return new StorageCauses(run).Stalled();
         if (StandstillCause.Throttled(result, span) is { } throttled)
-            return new ResourceCauses(run).Cores($"The CPU quota of {throttled.Id} ran out.", run.At(throttled.Id), isHost: false);
-        if (isLeaderless)
-        {
-            return Evidence.Found(CauseKinds.Elections, "Election timeouts expired although no validator had failed.",
-                "Use longer election timeouts. A real failure then takes longer to notice.",
-                $"consensus.electionTimeout={experiment.Consensus.ElectionTimeoutMin * LongerTimeouts}");
-        }
-        return experiment.Pauses is null ? null : Evidence.Found(CauseKinds.Pauses,
-            "The processes pause as `runtime.pauses` says, and nothing becomes final while the leader or an admitting node pauses.",
-            "Shorten the pauses, for example by tuning the garbage collector.", "runtime.pauses=none");
+            return new CpuCauses(run, $"The CPU quota of {throttled.Id} ran out.", use: null).Cores(run.At(throttled.Id), isHost: false);
+        return isLeaderless ? NeedlessElections(run) : null;
     }
 
     private static Diagnosis Failover(Evidence run, FaultSpan fault)
@@ -127,27 +121,44 @@ public static class RunDiagnosis
             $"consensus.electionTimeout={timeout / 2}", $"consensus.heartbeat={heartbeat / 2}");
     }
 
-    /// <summary>Why a limit on finality was missed; null if none was.</summary>
-    private static Diagnosis? SlowFinality(Evidence run)
+    /// <summary>Why transactions or queries took too long; null if none has finished.</summary>
+    private static Diagnosis? Slow(Evidence run, MissedLimit missed)
     {
-        (RunResult result, BatchingSettings batching) = (run.Result, run.Experiment.Batching);
-        Threshold? missed = run.Experiment.Thresholds.Zip(result.Thresholds).Where(t => t.Second is { Passed: false, Undecided: false })
-            .Select(t => t.First).FirstOrDefault(threshold => threshold.LimitedFinality is not null);
-        if (missed is null)
+        if (missed.Blame(run.Result.Profile) is not var (wait, finding))
             return null;
-        if (batching.Policy == BatchingPolicy.Age && result.Phases.Batching.Mean > result.Finality.Mean / 3)
-        {
-            var shorter = Duration.Min(batching.MaxDelay / 2, Duration.FromMilliseconds(missed.Limit / 4));
-            return Evidence.Found(CauseKinds.BatchDelay, $"A transaction waits up to {batching.MaxDelay} for its batch to close.",
-                "Close batches sooner. Smaller batches cost more CPU time and more syncs.", $"batching.maxDelay={shorter}");
-        }
-        if (result.Faults.MaxBy(f => f.EndMs - f.StartMs) is { } fault)
-            return new FaultCauses(run).Of(fault);
-        var storage = new StorageCauses(run);
-        // Checkpoints reach a percentile only if they take about as much of the time as lies above it.
-        double tail = 1 - ((Distribution.PercentileOf(missed.LimitedFinality!) ?? 50) / 100);
-        if (run.Deployment.Containers.FirstOrDefault(c => c.Role == NodeRole.Validator && storage.CheckpointShare(c) > tail) is { } writer)
-            return storage.Checkpoints(writer.Id);
-        return result.Bottleneck.Utilisation >= Queueing ? new ResourceCauses(run).Of(result.Bottleneck) : null;
+        if (new WaitCauses(run).Of(wait, finding, missed.LimitMs) is { } found)
+            return found;
+        if (wait.Reason.Cause == WaitCause.Retry || (wait.Phase == WaitPhase.Admission && run.Result.Throughput.Retries > 0))
+            return Retries(run, finding);
+        return Standstill(run) ?? LongestFault(run) ?? (wait.Reason.Cause == WaitCause.Election ? NeedlessElections(run) : null);
     }
+
+    private static Diagnosis? Retries(Evidence run, string finding)
+    {
+        Throughput counts = run.Result.Throughput;
+        Diagnosis? failure = counts.Rejections.GetValueOrDefault("unreachable") * 2 > counts.Retries
+            ? run.Result.LostGateways.Count > 0 ? new FaultCauses(run).GatewayDown() : Unreachable(run)
+            : Busiest(run) ?? Standstill(run) ?? LongestFault(run) ?? new ResourceCauses(run).Mempool();
+        return failure is null ? null : failure with { Cause = $"{finding} {failure.Cause}" };
+    }
+
+    /// <summary>A gateway also takes out nodes that run, if they are behind or have no leader.</summary>
+    private static Diagnosis? Unreachable(Evidence run)
+    {
+        if (!LossCause.WereNodesUnready(run.Result, run.Experiment))
+            return new FaultCauses(run).NodeDown();
+        return run.Result.Faults.Count > 0 ? Standstill(run) ?? LongestFault(run)
+            : OfLag(run, run.Result.Nodes.Where(n => n.Id.Role == run.Experiment.Workload.SubmitTo).MaxBy(n => n.LagMs.P95)!.Id);
+    }
+
+    private static Diagnosis? Busiest(Evidence run) => run.Result.Bottleneck is { Utilisation: >= Queueing } or { Resource: "memory" }
+        ? new ResourceCauses(run).Of(run.Result.Bottleneck) : null;
+
+    private static Diagnosis? LongestFault(Evidence run) =>
+        run.Result.Faults.MaxBy(f => f.EndMs - f.StartMs) is { } fault ? new FaultCauses(run).Of(fault) : null;
+
+    private static Diagnosis NeedlessElections(Evidence run) => Evidence.Found(
+        CauseKinds.Elections, "Election timeouts expired although no validator had failed.",
+        "Use longer election timeouts. A real failure then takes longer to notice.",
+        $"consensus.electionTimeout={run.Experiment.Consensus.ElectionTimeoutMin * LongerTimeouts}");
 }

@@ -1,5 +1,6 @@
 using Aurigraph.Experiment;
 using Aurigraph.Measurement;
+using Aurigraph.Measurement.Profiles;
 using Aurigraph.Reports.Text;
 using Aurigraph.Units;
 
@@ -18,17 +19,25 @@ internal sealed class StorageCauses(Evidence run)
     private static readonly Duration CheckpointInterval = Duration.FromSeconds(5);
 
     /// <summary>Why the disk at a place is busy.</summary>
-    public Diagnosis Busy(string place, string finding)
+    /// <param name="place">The owner of the disk.</param>
+    /// <param name="finding">Sentences that name the disk.</param>
+    /// <param name="work">What it mostly did; null in a live run, where the model of the store stands in for that.</param>
+    public Diagnosis Busy(ResourcePlace place, string finding, WorkKind? work)
     {
-        string cause = $"{finding} {DiskCause.Of(run.Experiment, place)}".TrimEnd();
-        if (DiskCause.Reader(run.Experiment, place) is not null)
+        Container[] users = DiskCause.UsersOf(run.Experiment, place.Id);
+        bool reads = work is null ? DiskCause.Reader(run.Experiment, place.Id) is not null : work == WorkKind.StateReads;
+        string cause = work is null or WorkKind.StateReads or WorkKind.LogWrites
+            ? $"{finding} {DiskCause.Of(run.Experiment, place.Id, reads)}".TrimEnd() : finding;
+        if (reads)
             return BalancesInMemory(cause);
-        Container[] users = [.. run.At(place).Intersect(DiskCause.UsersOf(run.Experiment, place))];
-        if (users.FirstOrDefault(c => CheckpointShare(c) > 0.5) is { } writer)
-            return Checkpoints(writer.Id);
-        return Evidence.Found(CauseKinds.DiskWrites, cause,
-            $"Use disks with {Evidence.Times(run.Factor)} the bandwidth and faster syncs, or put fewer nodes on each disk.",
-            FasterDisks(run.Peers(users), run.Factor));
+        if (work == WorkKind.Checkpoints && Array.Find(users, c => c.Role != NodeRole.Slim) is { } writer)
+            return Checkpoints(finding, writer);
+        IEnumerable<string> faster = FasterDisks(run.Peers(users), run.Factor);
+        string remedy = $"Use disks with {Evidence.Times(run.Factor)} the bandwidth and faster syncs";
+        return work != WorkKind.LogReads
+            ? Evidence.Found(CauseKinds.DiskWrites, cause, $"{remedy}, or put fewer nodes on each disk.", faster)
+            : Evidence.Found(CauseKinds.DiskReads, cause, $"{remedy}, and give the validators more memory for the page cache.",
+                [.. faster, .. run.Changes.Memory([.. run.Peers(users).Where(c => c.Role == NodeRole.Validator)], c => c.Memory * 2)]);
     }
 
     /// <summary>For nodes that wait for their state store.</summary>
@@ -47,26 +56,15 @@ internal sealed class StorageCauses(Evidence run)
             ]);
     }
 
-    /// <summary>The share of the time in which the disk of a container writes whole checkpoints; 0 if the container writes none.</summary>
-    public double CheckpointShare(Container container)
-    {
-        if (WholeCheckpoint.Of(run.Experiment, container) is not { } whole)
-            return 0;
-        var disk = DiskModel.Of(run.Experiment.Costs, run.Deployment.DiskOf(container));
-        return Writers(container) * whole.Bytes / disk.Writes.BytesPerSecond / whole.Interval.Seconds;
-    }
-
     /// <summary>For a log that waits while the disk of its container writes whole checkpoints.</summary>
-    public Diagnosis Checkpoints(string containerId)
+    private Diagnosis Checkpoints(string finding, Container container)
     {
-        Container container = run.At(containerId)[0];
         Duration interval = run.Experiment.Storage.CheckpointInterval ?? CheckpointInterval;
         int writers = Writers(container);
         string who = writers == 1 ? "a node writes a checkpoint" : $"{NumberFormat.WordInside(writers)} nodes each write a checkpoint";
         string size = NumberFormat.Bytes(WholeCheckpoint.Of(run.Experiment, container)?.Bytes ?? 0);
         return Evidence.Found(CauseKinds.Checkpoints,
-            $"Every {NumberFormat.Span(interval.Seconds)}, {who} of {size} to the disk of "
-                + $"{(container.HasOwnDisk ? container.Id : $"host {container.Host}")}. The log shares that disk and waits meanwhile.",
+            $"{finding} Every {NumberFormat.Span(interval.Seconds)}, {who} of {size} to that disk.",
             "Write checkpoints less often. That makes the pauses rarer, and a restart slower. Only a faster disk makes them shorter.",
             $"storage.checkpointInterval={interval * SlowerCheckpoints}");
     }

@@ -2,6 +2,7 @@ using Aurigraph.Experiment;
 using Aurigraph.Measurement;
 using Aurigraph.Reports.Accuracy;
 using Aurigraph.Reports.Model;
+using Aurigraph.Reports.Profiles;
 using Aurigraph.Reports.Text;
 using Aurigraph.Reports.TimeCharts;
 using Aurigraph.Reports.Workloads;
@@ -56,6 +57,8 @@ internal sealed class RunPage(RunResult result, ExperimentDefinition experiment,
             yield return Prose.Beneath($"This design is {untested}.");
         yield return KeyFigures.Others(result, experiment);
         yield return Prose.Beneath(verdict.Beneath);
+        if (new[] { UseDrawing.Of(result), WaitsDrawing.Of(result.Profile.Transactions) }.OfType<Block>().ToArray() is [_, ..] causes)
+            yield return Columns(causes);
         if (result.Kinds.Count > 0)
             yield return Columns(new Box(KindWords.Table(result.Kinds)), KindsDrawing.Of(result.Kinds));
         if (result.Outcomes.Count > 0)

@@ -1,6 +1,7 @@
 using System.Text.Json.Nodes;
 using Aurigraph.Measurement;
 using Aurigraph.Reports.Model;
+using Aurigraph.Reports.Profiles;
 using Aurigraph.Reports.Workloads;
 using Aurigraph.Units;
 
@@ -133,6 +134,8 @@ public static class SummaryDocument
     private static JsonObject WithSpeed(JsonObject document, RunResult result)
     {
         document.Insert(document.IndexOf("health"), "cpu", SpeedDocument.Of(result.Cpu));
+        if (ProfileDocument.Of(result) is { } profile)
+            document.Insert(document.IndexOf("standstills"), "profile", profile);
         if (result.EmulatesHardware)
             document.Insert(document.IndexOf("version"), "emulatedHardware", true);
         if (result.MachineSpeed is { } speed)

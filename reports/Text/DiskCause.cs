@@ -8,14 +8,20 @@ internal static class DiskCause
 {
     /// <summary>Returns one sentence; empty if the place has no nodes.</summary>
     /// <param name="experiment">The scenario.</param>
-    /// <param name="place">The container or host that has the disk, as a bottleneck or a ceiling names it.</param>
-    public static string Of(ExperimentDefinition experiment, string place)
+    /// <param name="place">The ID of the container or host that has the disk.</param>
+    /// <param name="reads">Whether a run has measured that the disk mostly reads balances; null if none has.</param>
+    public static string Of(ExperimentDefinition experiment, string place, bool? reads = null)
     {
         Container[] users = UsersOf(experiment, place);
         if (users.Length == 0)
             return "";
         int nodes = users.Sum(c => c.Nodes.Count);
-        StoreModel? reader = Reader(experiment, place);
+        StoreModel? reader = reads switch
+        {
+            true => users.Select(container => StoreModel.Of(experiment, container)).MinBy(store => store.HitRatio),
+            false => null,
+            null => Reader(experiment, place),
+        };
         string noun = users.All(c => c.Role == NodeRole.Validator) ? "validator" : "node";
         string sharing = $"{NumberFormat.Word(nodes)} {noun}s share that disk";
         return (nodes, reader) switch
@@ -37,9 +43,9 @@ internal static class DiskCause
     /// <summary>The containers that use the disk of a container or host.</summary>
     public static Container[] UsersOf(ExperimentDefinition experiment, string place)
     {
-        (string name, Deployment deployment) = (place.Split(' ')[^1], experiment.Deployment);
-        Container? named = deployment.Containers.FirstOrDefault(c => c.Id == name);
-        return [.. named is null ? deployment.OnDiskOf(name) : deployment.SharingDiskWith(named)];
+        Deployment deployment = experiment.Deployment;
+        Container? named = deployment.Containers.FirstOrDefault(c => c.Id == place);
+        return [.. named is null ? deployment.OnDiskOf(place) : deployment.SharingDiskWith(named)];
     }
 
     // By time, because a disk may run out of random reads long before it runs out of bandwidth.

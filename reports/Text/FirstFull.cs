@@ -15,7 +15,7 @@ internal static class FirstFull
     /// <param name="Resource">Its name as in <see cref="Bottleneck"/>.</param>
     /// <param name="Where">The container or host that has it.</param>
     /// <param name="Second">When it became full.</param>
-    private sealed record Filled(string Resource, string Where, double Second);
+    private sealed record Filled(string Resource, ResourcePlace Where, double Second);
 
     // The apply lane and the window fill up behind other resources, so they count only if no other resource is full.
     private static readonly (string Resource, bool IsShared, Func<ResourceRow, double> Of)[] Hardware =
@@ -32,7 +32,8 @@ internal static class FirstFull
         double end = Math.Min(experiment.LoadTime.Seconds, ResultCompletion.RunSeconds(result));
         HashSet<string> withVolumes = [.. experiment.Deployment.Containers.Where(c => c.Volume is not null).Select(c => c.Id)];
         Filled Placed(ResourceSeries series, Filled full) =>
-            full.Resource == "disk" && withVolumes.Contains(series.Container) ? full with { Where = series.Container } : full;
+            full.Resource == "disk" && withVolumes.Contains(series.Container)
+                ? full with { Where = ResourcePlace.OfContainer(series.Container) } : full;
         Filled[] filled = [.. result.Resources.SelectMany(s => Memory(s).Concat(Busy(s, Hardware, end).Select(full => Placed(s, full))))];
         if (filled.Length == 0)
             filled = [.. result.Resources.SelectMany(s => Busy(s, Limits, end))];
@@ -61,29 +62,22 @@ internal static class FirstFull
     /// validator-3".</summary>
     private static bool IsAt(Filled filled, RunResult result)
     {
-        string where = result.Bottleneck.Where.Split(' ')[^1];
-        return filled.Where.Split(' ')[^1] == (result.Nodes.FirstOrDefault(n => n.Id.ToString() == where)?.Container ?? where);
+        string where = result.Bottleneck.Place.Id;
+        return filled.Where.Id == (result.Nodes.FirstOrDefault(n => n.Id.ToString() == where)?.Container ?? where);
     }
 
-    private static string Name(Filled filled) => filled.Resource switch
-    {
-        "cpu" => $"the cores of {filled.Where}",
-        "apply" => $"the apply lane of {filled.Where}",
-        "egress" => $"the sending side of the NIC of {filled.Where}",
-        "ingress" => $"the receiving side of the NIC of {filled.Where}",
-        "window" => $"the window of bytes not yet final of {filled.Where}",
-        _ => $"the {filled.Resource} of {filled.Where}",
-    };
+    private static string Name(Filled filled) => ResourceName.Of(filled.Resource).At(filled.Where.Text);
 
     private static IEnumerable<Filled> Memory(ResourceSeries series) => series.Rows.Where(r => r.MemoryRefusals > 0).Take(1)
-        .Select(r => new Filled("memory", series.Container, r.Second));
+        .Select(r => new Filled("memory", ResourcePlace.OfContainer(series.Container), r.Second));
 
     private static IEnumerable<Filled> Busy(
         ResourceSeries series, (string Resource, bool IsShared, Func<ResourceRow, double> Of)[] resources, double end)
     {
         foreach ((string resource, bool isShared, Func<ResourceRow, double> of) in resources)
         {
-            string where = isShared && series.Host is { } host ? $"host {host}" : series.Container;
+            ResourcePlace where = isShared && series.Host is { } host
+                ? ResourcePlace.OfHost(host) : ResourcePlace.OfContainer(series.Container);
             if (Start(series.Rows, of, end) is { } second)
                 yield return new Filled(resource, where, second);
         }

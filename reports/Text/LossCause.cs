@@ -30,7 +30,8 @@ internal static class LossCause
         if (fault is not null)
             return LossReason.Fault;
         // Mempools fill behind a resource that is busy for most of the window.
-        bool isBusy = b is { Resource: "window", Utilisation: >= 0.5 } || (b.Utilisation >= Queueing && IsMempoolFull(t));
+        double busyMin = HasLongQueue(result, experiment) ? 0.5 : Queueing;
+        bool isBusy = b is { Resource: "window", Utilisation: >= 0.5 } || (b.Utilisation >= busyMin && IsMempoolFull(t));
         if (isBusy && b.Part != Bottleneck.StreamWindow)
             return LossReason.Resource;
         return IsMempoolFull(t) ? LossReason.Mempool : LossReason.Unknown;
@@ -43,7 +44,7 @@ internal static class LossCause
         return Reason(result, experiment) switch
         {
             LossReason.FullDisks => FullDisks(result),
-            LossReason.NodesDown when result.Faults.Count == 0 && experiment.Workload.FailsOver => "the gateway found no node ready",
+            LossReason.NodesDown when WereNodesUnready(result, experiment) => "the gateway found no node ready",
             LossReason.NodesDown when t.Retries > 0 => $"{NumberFormat.Plural(Unreached(t), "attempt")} found no node",
             LossReason.NodesDown =>
                 $"{NumberFormat.Plural(Unreached(t), "transaction")} found {(Unreached(t) == 1 ? "its" : "their")} node down",
@@ -57,6 +58,10 @@ internal static class LossCause
             _ => $"{Remainder(t)}, although no measured resource is near its limit",
         };
     }
+
+    /// <summary>Whether clients that found no node were refused by their gateway, although no admitting node had crashed.</summary>
+    public static bool WereNodesUnready(RunResult result, ExperimentDefinition experiment) => experiment.Workload.FailsOver
+        && !result.Faults.Any(f => f.Kind == Fault.NameOf(typeof(CrashFault)) && f.Nodes.Any(n => n.Role == experiment.Workload.SubmitTo));
 
     /// <summary>Names the full disks of a run that has some: "the disk of host a was full after 4 s".</summary>
     public static string FullDisks(RunResult result)
@@ -83,24 +88,8 @@ internal static class LossCause
     }
 
     /// <summary>The load of a resource: "the disk of validator-container-2 is 97 % busy".</summary>
-    public static string Use(Bottleneck b)
-    {
-        string share = NumberFormat.Percent(b.Utilisation);
-        string where = b.Where.Length > 0 ? " of " + b.Where : "";
-        return b.Resource switch
-        {
-            _ when b.Part == Bottleneck.StreamWindow => $"the window for the committed stream{where} is {share} used",
-            _ when b.Part is { } part => $"the {part.Replace('-', ' ')}{where} is {share} busy",
-            "cpu" => $"the cores{where} are {share} busy",
-            "apply" => $"the apply lane{where} is {share} busy",
-            "egress" => $"the NIC{where} is {share} busy sending",
-            "ingress" => $"the NIC{where} is {share} busy receiving",
-            "disk" => $"the disk{where} is {share} busy",
-            "memory" => $"the memory{where} is {share} full",
-            "window" => $"the window of bytes not yet final{where} is {share} used",
-            _ => "no resource is near its limit",
-        };
-    }
+    public static string Use(Bottleneck b) => b.Resource is "none" or "" ? "no resource is near its limit"
+        : ResourceName.Of(b.Name).Loaded(b.Where, NumberFormat.Percent(b.Utilisation));
 
     private static long Unreached(Throughput t) => t.Rejections.GetValueOrDefault("unreachable");
 
@@ -108,10 +97,10 @@ internal static class LossCause
 
     private static bool Slows(FaultSpan? fault, RunResult result)
     {
-        string place = result.Bottleneck.Where.Split(' ')[^1];
+        ResourcePlace place = result.Bottleneck.Place;
         return fault is not null && (fault.Kind == Fault.NameOf(typeof(SlowFault)) || fault.Kind == Fault.NameOf(typeof(StallFault)))
-            && result.Nodes.Any(node => fault.Nodes.Contains(node.Id) && (node.Id.ToString() == place || node.Container == place
-                || result.Containers.Any(c => c.Id == node.Container && c.Host == place)));
+            && result.Nodes.Any(node => fault.Nodes.Contains(node.Id)
+                && result.Containers.Any(c => c.Id == node.Container && place.IsAt(c.Id, c.Host, [node.Id])));
     }
 
     private static double Missing(RunResult result) =>
@@ -126,6 +115,12 @@ internal static class LossCause
         double Held(FaultSpan fault) => Math.Min(fault.EndMs, end) - Math.Max(fault.StartMs, start);
         return result.Faults.Where(f => Held(f) > 0 && Held(f) >= Missing(result) / 2 * (end - start)).MaxBy(Held);
     }
+
+    /// <summary>Whether admitted transactions waited for over a second beyond their batch. A larger mempool would only add to
+    /// that.</summary>
+    public static bool HasLongQueue(RunResult result, ExperimentDefinition experiment) =>
+        (result.Finality.P50 ?? result.Finality.WaitedMs) - experiment.Batching.MaxDelay.Milliseconds > 1e3 * experiment.Live.Slowdown
+        && result.Throughput.Retries == 0;
 
     private static bool IsMempoolFull(Throughput t) => t.Rejections.GetValueOrDefault("overloaded") * 2 > t.Rejected;
 

@@ -1,10 +1,13 @@
 using Aurigraph.Experiment;
 using Aurigraph.Measurement;
+using Aurigraph.Measurement.Profiles;
+using Aurigraph.Reports.Profiles;
 using Aurigraph.Units;
 
 namespace Aurigraph.Reports.Text;
 
-/// <summary>Explains standstills by what happened at their start, not by what was busy.</summary>
+/// <summary>Explains standstills by what happened at their start, or else by what was busy during them. A live run knows only the totals
+/// of stalls and of throttling.</summary>
 internal static class StandstillCause
 {
     // Summaries of earlier releases have these texts, too, and Shortfall recognizes them.
@@ -30,6 +33,8 @@ internal static class StandstillCause
             return $"{killed.Id} was killed for exceeding its memory limit";
         if (span.Checkpointing is { } container)
             return $"checkpoints kept the disk of {container} busy";
+        if (span.Reason is { } reason)
+            return Clause(reason);
         if (IsStall(result, span))
             return StoreStalled;
         return Throttled(result, span) is { } throttled ? $"{throttled.Id} had used up its CPU quota" : Unknown;
@@ -53,6 +58,13 @@ internal static class StandstillCause
     /// <summary>The cause of the longest standstill in the window; null when there was none.</summary>
     public static string? OfLongest(RunResult result, ExperimentDefinition experiment) =>
         InWindow(result, experiment).MaxBy(s => s.EndMs - s.StartMs) is { } longest ? Of(result, longest) : null;
+
+    private static string Clause(WaitReason reason) => reason.Cause switch
+    {
+        WaitCause.StoreStall => StoreStalled,
+        WaitCause.Quota => $"{reason.Place?.Text} had used up its CPU quota",
+        _ => $"waiting for {WaitWords.Of(reason)}",
+    };
 
     private static double Half(StandstillSpan span) => (span.EndMs - span.StartMs) / 2;
 }

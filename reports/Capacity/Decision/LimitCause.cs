@@ -1,5 +1,6 @@
 using Aurigraph.Capacity.Ceilings;
 using Aurigraph.Capacity.Study;
+using Aurigraph.Measurement;
 using Aurigraph.Reports.Capacity.Wording;
 using Aurigraph.Reports.Text;
 using Aurigraph.Units;
@@ -29,7 +30,7 @@ internal static class LimitCause
         if (scenario.Experiment.Workload.QueriesPerTransaction > 0 && first.Resource == Resources.AdmissionCpu)
             named += " That includes the time for answering queries.";
         if (first.Resource is Resources.DiskBandwidth or Resources.StreamDisk)
-            return $"{named} {DiskCause.Of(scenario.Experiment, first.Where)}".TrimEnd();
+            return $"{named} {DiskCause.Of(scenario.Experiment, ResourcePlace.Parse(first.Where).Id)}".TrimEnd();
         return scenario.Gains is [var most, ..] && most.Gain > 0
             ? $"{named} If that limit is raised by {NumberFormat.Percent(most.Factor - 1)}, " +
                 $"throughput rises by {NumberFormat.Percent(most.Gain)}."
@@ -59,8 +60,7 @@ internal static class LimitCause
         _ => CapacityWords.Coarse(limit.Resource) switch
         {
             "cpu" => $"the CPU time of {limit.Where}",
-            "egress" => $"what the network card of {limit.Where} can send",
-            "ingress" => $"what the network card of {limit.Where} can receive",
+            ("egress" or "ingress") and var side => ResourceName.Of(side).At(limit.Where),
             "window" => $"the amount of data that may be in flight ({CapacityWords.Resource(limit.Resource)})",
             _ => $"{CapacityWords.Resource(limit.Resource)} ({limit.Where})",
         },

@@ -3,6 +3,7 @@ using Aurigraph.Capacity.Ceilings;
 using Aurigraph.Capacity.Planning;
 using Aurigraph.Capacity.Study;
 using Aurigraph.Experiment;
+using Aurigraph.Reports.Text;
 using Aurigraph.Units;
 
 namespace Aurigraph.Reports.Capacity.Wording;
@@ -17,10 +18,7 @@ internal static class CapacityWords
     /// hyphens.</summary>
     public static string Resource(string resource) => resource switch
     {
-        "cpu" => "cores",
-        "apply" => "apply lane",
-        "egress" => "NIC, sending",
-        "ingress" => "NIC, receiving",
+        "cpu" or "apply" or "egress" or "ingress" => ResourceName.Of(resource).Label,
         Resources.AdmissionCpu => "admission cores",
         Resources.ValidatorCpu => "validator cores",
         Resources.BusinessCpu => "business cores",

@@ -1,0 +1,121 @@
+using Aurigraph.Experiment;
+using Aurigraph.Measurement;
+using Aurigraph.Measurement.Profiles;
+using Aurigraph.Units;
+
+namespace Aurigraph.Reports.Causes;
+
+/// <summary>Remedies for cores, single threads and applying. Where a setting removes the work that fills them, it comes before more
+/// hardware.</summary>
+/// <param name="run">The run.</param>
+/// <param name="finding">Sentences that name the resource and its uses.</param>
+/// <param name="use">What the resource spent its time on; null if that was not measured.</param>
+internal sealed class CpuCauses(Evidence run, string finding, ResourceUse? use)
+{
+    /// <summary>Without this share of its work, a resource gets half as much again done.</summary>
+    private const double WorthRemoving = 1.0 / 3;
+
+    private const int ParallelismMax = 1_024;
+
+    private ExperimentDefinition Scenario => run.Experiment;
+
+    private string Times => Evidence.Times(run.Factor);
+
+    /// <summary>For cores that are saturated, or whose quota runs out.</summary>
+    public Diagnosis Cores(Container[] here, bool isHost)
+    {
+        if (Avoidable(CauseKinds.Cores) is { } setting)
+            return setting;
+        int nodes = here.Sum(c => c.Nodes.Count);
+        // More cores stay idle unless contracts may use them.
+        if (use?.Largest == WorkKind.Contracts && !isHost && here[0].Cores >= nodes * Scenario.ApplyParallelism)
+            return Apply(here[0]);
+        // Validators and business nodes all execute every contract, so those with hardly more cores would be next.
+        double enough = run.Factor * here[0].Cores / here[0].Nodes.Count;
+        Container[] peers = use?.Largest == WorkKind.Contracts && !isHost
+            ? [.. Executing.Where(c => c.Cores / c.Nodes.Count < enough)] : run.Peers(here);
+        // A larger host helps by itself only if its containers may use the new cores.
+        bool isHostEnough = isHost && here.Sum(c => c.Cores) >= run.Factor * run.Deployment.HostOf(here[0])!.Cores;
+        return Evidence.Found(CauseKinds.Cores, nodes > 1 ? $"{finding} {NumberFormat.Word(nodes)} nodes share those cores." : finding,
+            $"Give {(isHostEnough ? "the hosts" : Evidence.Roles(peers))} {Times} as many cores.",
+            isHostEnough ? run.Changes.HostCores(peers, run.Factor) : run.Changes.Cores(peers, run.Factor));
+    }
+
+    /// <summary>For one thread of a node in a container.</summary>
+    public Diagnosis Thread(Container container)
+    {
+        if (Avoidable(CauseKinds.Thread) is { } setting)
+            return setting;
+        string cause = $"{finding} That work runs on a single thread, so more cores do not help.";
+        // Every node gets and applies all transactions, so more nodes divide only the work for clients.
+        bool servesClients = container.Role == NodeRole.Business && Scenario.Workload.SubmitTo == NodeRole.Business
+            && use?.Largest is null or WorkKind.Requests or WorkKind.Queries;
+        if (!servesClients)
+            return Evidence.Found(CauseKinds.Thread, cause, $"Use cores that are {Times} as fast, or lower the load.", run.FasterCores);
+        Container[] peers = run.Peers([container]);
+        return Evidence.Found(CauseKinds.Thread, cause, "Spread the clients over twice as many business nodes, with twice the memory.",
+        [
+            .. run.Changes.OfContainers(peers, "nodes", c => Changes.Number(2 * c.Nodes.Count)),
+            .. run.Changes.Memory(peers, c => c.Memory * 2),
+        ]);
+    }
+
+    /// <summary>For a node that is slow at applying entries.</summary>
+    public Diagnosis Apply(Container container)
+    {
+        var store = StoreModel.Of(Scenario, container);
+        bool reads = use is null ? store.ReadSecondsPerTransaction > store.ExecuteSecondsPerTransaction
+            : use.Largest == WorkKind.StateReads;
+        if (reads && Scenario.Storage.IsOnDisk)
+        {
+            return new StorageCauses(run).BalancesInMemory(
+                $"{finding} The cache of the state store serves {NumberFormat.Percent(store.HitRatio)} of the reads.");
+        }
+        if (use?.Largest == WorkKind.Queries)
+            return Thread(container);
+        int lanes = Math.Min(ParallelismMax, Scenario.ApplyParallelism * run.Factor);
+        if (WithoutThreads(store) is { } serial)
+            return serial;
+        Container[] few = [.. Executing.Where(c => c.Cores < lanes * c.Nodes.Count)];
+        return Evidence.Found(CauseKinds.Apply,
+            $"{finding} A node applies {NumberFormat.Plural(store.Parallelism, "transaction")} at a time, and each takes "
+                + $"{NumberFormat.Short(store.ApplyNs / 1e3)} µs on average.",
+            $"Apply {lanes} transactions at a time{(few.Length > 0 ? ", on more cores" : "")}. "
+                + "Those that share an account still wait for each other.",
+            [$"node.applyParallelism={lanes}", .. run.Changes.Cores(few, run.Factor)]);
+    }
+
+    private Container[] Executing => [.. run.Deployment.Containers.Where(c => c.Role != NodeRole.Slim)];
+
+    /// <summary>The remedy where more threads would not apply a batch faster; null if they would.</summary>
+    private Diagnosis? WithoutThreads(StoreModel store)
+    {
+        Diagnosis Faster(string why, string remedy) => Evidence.Found(CauseKinds.Apply, $"{finding} {why}", remedy, run.FasterCores);
+
+        ExecutionModel work = store.Execution;
+        if (work.ParallelNs == 0)
+            return Faster("The transactions are too short to gain from threads.", "Use faster cores.");
+        if (work.IsHotOn(store.Parallelism))
+        {
+            return Faster(
+                $"{NumberFormat.Percent(work.HotNs / work.ParallelNs)} of the work changes one account, and cannot run in parallel.",
+                "Spread that work over more accounts, or use faster cores.");
+        }
+        double inBatch = (run.Result.Batches.MeanTransactions ?? 1) * (MixCauses.Heaviest(run, kind => kind.CpuNs)?.Share ?? 1);
+        return inBatch >= 2 * store.Parallelism ? null : Faster("A batch has too few such transactions to keep more threads busy.",
+            "Make those transactions cheaper, or use faster cores.");
+    }
+
+    private Diagnosis? Avoidable(string kind)
+    {
+        if (use?.ShareOf(WorkKind.Requests, WorkKind.Queries) >= WorthRemoving && Scenario.Workload.Protocol.Polls())
+        {
+            return Evidence.Found(kind, finding, "Let clients send batches over gRPC instead of single requests.",
+                "workload.client.protocol=grpc-batch");
+        }
+        return use?.ShareOf(WorkKind.Compression) >= WorthRemoving
+            ? Evidence.Found(kind, finding, "Turn compression off, if the network has the bandwidth.",
+                "network.compression.codec=none")
+            : null;
+    }
+}
