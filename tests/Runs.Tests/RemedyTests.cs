@@ -5,27 +5,13 @@ using Aurigraph.Reports.Model;
 using Aurigraph.Reports.Summary;
 using Aurigraph.Reports.Text;
 using Aurigraph.Reports.Writers;
-using Aurigraph.Scenarios;
+using static Aurigraph.Runs.Tests.SmallNetwork;
 
 namespace Aurigraph.Runs.Tests;
 
 /// <summary>Each kind of cause is found in a run that has it, and its remedy makes that run better.</summary>
 public sealed class RemedyTests
 {
-    private const string Scenario = """
-        schema: aurigraph.sim/1
-        name: small
-        warmup: 500ms
-        duration: 2s
-        drain: 500ms
-        deployment:
-          containers:
-            - { role: validator, count: 3, cores: 2, memory: 1GB, region: dc }
-            - { role: business, cores: 2, memory: 1GB, region: dc }
-        batching: { maxDelay: 10ms }
-        workload: { accounts: { count: 1K }, stages: [ { rate: 2K/s, for: rest } ] }
-        """;
-
     private const string Hosts = "deployment={ hosts: [ { id: a, cores: 2, memory: 4GB, nic: 1Gbps } ], containers: [ "
         + "{ role: validator, count: 3, cores: 2, memory: 1GB }, { role: business, host: a, cores: 2, memory: 1GB } ] }";
 
@@ -185,13 +171,4 @@ public sealed class RemedyTests
         Assert.NotEmpty(before.Diagnosis.Remedy.Overrides);
         return (before, Run([.. changes, .. before.Diagnosis.Remedy.Overrides]));
     }
-
-    private static LoadedScenario Read(params string[] overrides)
-    {
-        ScenarioReading reading = ScenarioReader.ReadText(Scenario, "small.yaml", overrides);
-        Assert.True(reading.IsValid, string.Join('\n', reading.Errors));
-        return new LoadedScenario("small.yaml", overrides, reading.Experiment, reading);
-    }
-
-    private static RunResult Run(params string[] overrides) => Simulator.Run(Read(overrides), null, null, CancellationToken.None).Result;
 }

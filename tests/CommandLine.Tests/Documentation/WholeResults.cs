@@ -1,5 +1,6 @@
 using Aurigraph.Capacity.Study;
 using Aurigraph.Measurement;
+using Aurigraph.Measurement.Profiles;
 using Aurigraph.Reports;
 using Aurigraph.Reports.Capacity;
 using Aurigraph.Reports.Capacity.Live;
@@ -29,6 +30,10 @@ internal static class WholeResults
             FinalityCorrected = SampleResult.Result.Finality,
             Operations = SampleResult.Operations,
             Kinds = [new("swap", 1, 2, SampleResult.Result.Finality)],
+            Outcomes = [new("swap", 3, 2, 1)],
+            Profile = new(
+                [new(SampleResult.Result.Bottleneck, [new(WorkKind.Syncs, 1)])],
+                new([new(1, [new(WaitPhase.Ordering, new(WaitCause.Distance), 1)])]), WaitProfile.Empty),
             Queries = new(2, 2, 0, SampleResult.Result.Finality, SampleResult.Result.Finality),
             Projection = Projection,
             ProjectionStages = [new("disk", 2, 1, 3, 2)],

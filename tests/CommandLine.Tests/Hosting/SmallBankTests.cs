@@ -54,6 +54,22 @@ public sealed class SmallBankTests : IDisposable
         (await RunAsync(new FrozenBank { Version = 2, Previous = new LosingBank() }, "fuzz bank.yaml --seeds 1..1")).Exits(4);
     }
 
+    [Theory]
+    [InlineData("run bank.yaml --set simulation.detail=full --set duration=1s --rate 200 --json")]
+    [InlineData("fuzz --seeds 1..3 --json")]
+    public async Task Calls_that_never_take_effect_are_counted_and_warned_of(string command)
+    {
+        JsonNode result = JsonNode.Parse((await RunAsync(new BrokenBank(), command)).Output)!;
+
+        long Count(int kind, string outcome) => new SmallBank().Kinds[kind] is var name && result["kinds"] is { } kinds
+            ? (long)kinds[name]!["outcomes"]![outcome]! : (long)result["outcomes"]![name]![outcome]!;
+        Assert.Equal((0, 0, 0), (Count(0, "applied"), Count(0, "declined"), Count(1, "applied")));
+        Assert.True(Count(0, "invalid") > 0 && Count(1, "declined") > 0);
+        string[] codes = [.. result["warnings"]!.AsArray().Select(warning => (string)warning!["code"]!)];
+        Assert.Contains("application.failed", codes, StringComparer.Ordinal);
+        Assert.Contains("application.no-effect", codes, StringComparer.Ordinal);
+    }
+
     [Fact]
     public async Task A_wrong_promise_to_keep_the_total_is_found() => Assert.Contains("although KeepsTotal is true",
         (await RunAsync(new ChangedBank { KeepsTotal = true }, "fuzz --seeds 1..1")).Exits(4).Output, StringComparison.Ordinal);
@@ -186,5 +202,15 @@ public sealed class SmallBankTests : IDisposable
 
         public override bool Execute(Transaction transaction, AccountValues values) =>
             (Kinds[transaction.Kind] != "amalgamate" || SHA256.HashData(_document).Length > 0) && base.Execute(transaction, values);
+    }
+
+    /// <summary>Throws for its first kind, and declines the others.</summary>
+    private sealed class BrokenBank : ChangedBank
+    {
+        public override bool Execute(Transaction transaction, AccountValues values)
+        {
+            ArgumentOutOfRangeException.ThrowIfZero(transaction.Kind);
+            return false;
+        }
     }
 }

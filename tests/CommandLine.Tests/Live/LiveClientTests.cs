@@ -49,6 +49,7 @@ public sealed class LiveClientTests
         long Count(params string[] path) => path.Aggregate(summary, (group, name) => group.GetProperty(name)).GetInt64();
         long answered = Count("queries", "latency", "count"), swaps = Count("kinds", "swap", "finality", "count");
         Assert.InRange(swaps, 150, 250);
+        Assert.InRange(Count("kinds", "swap", "outcomes", "applied"), swaps, Count("outcomes", "applied") / 2);
         Assert.Equal(Count("finality", "count"), swaps + Count("kinds", "transfer", "finality", "count"));
         Assert.InRange(answered + Count("queries", "refused") + Count("queries", "unanswered"), 3_999, 4_001);
         Assert.NotEqual(0, answered);

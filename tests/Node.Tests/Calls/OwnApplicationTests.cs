@@ -95,6 +95,24 @@ public sealed class OwnApplicationTests
     }
 
     [Fact]
+    public void Exceptions_are_logged_once_in_ten_looks_with_their_number()
+    {
+        CallWatch watch = NewWatch();
+        var throwing = new Adding(1) { Then = () => throw new FormatException("no name") };
+
+        for (int look = 0; look < 15; look++)
+        {
+            Run(throwing, watch);
+            watch.Advance();
+        }
+
+        Assert.Equal(2, _log.Warnings.Count);
+        Assert.Contains("`add` of adding version 1 in entry 5", _log.Warnings[0], StringComparison.Ordinal);
+        Assert.Contains("FormatException: no name (9 more calls", _log.Warnings[1], StringComparison.Ordinal);
+        Assert.Null(watch.Obstacle);
+    }
+
+    [Fact]
     public void A_schedule_has_one_stored_form_and_no_other_is_read()
     {
         const string Stored = ";schedule=1;version=1@10;version=2@20;skip=0@7;skip=1@15";

@@ -8,7 +8,7 @@ public sealed class FailoverTests
     [InlineData("false", "7500ms", 2_000)]
     [InlineData("true", "5900ms", 2_000)]
     [InlineData("true", "7100ms", 3_000)]
-    public void The_clients_of_a_node_that_is_down_are_served_only_with_failover_and_after_the_checks_of_the_gateway(
+    public void The_clients_of_a_failed_machine_are_served_only_with_failover_and_after_the_checks_of_the_gateway(
         string failover, string warmup, double committed) =>
         Given.Within(0.02, committed, Given.Unjudged($$"""
             warmup: {{warmup}}
@@ -20,7 +20,7 @@ public sealed class FailoverTests
                 - { role: business, count: 3, cores: 2, memory: 1GB }
             costs: free
             workload: { arrival: constant, client: { failover: {{failover}} }, stages: [ { rate: 3K/s, for: rest } ] }
-            faults: [ { at: 1s, crash: business-2 } ]
+            faults: [ { at: 1s, crash: business-container-2 } ]
             """).Throughput.CommittedTps);
 
     [Theory]
