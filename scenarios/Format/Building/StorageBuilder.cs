@@ -62,6 +62,7 @@ internal static class StorageBuilder
             CheckpointInterval = storage.GetOr(NodeKeys.CheckpointInterval, null),
             Nonces = storage.GetOr(NodeKeys.Nonces, NonceRule.Any),
             Retention = storage.TryGet(NodeKeys.Retention, out Duration retention) ? retention : null,
+            ReadAhead = storage.TryGet(NodeKeys.ReadAhead, out ByteCount readAhead) ? readAhead : null,
             AccountSize = size,
             IsCompressed = storage.Get(NodeKeys.Compression) != "none",
             BloomFilterBits = storage.Get(NodeKeys.BloomFilterBits),

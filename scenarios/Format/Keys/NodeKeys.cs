@@ -103,6 +103,9 @@ internal static class NodeKeys
         "Compression of the state store. The cost table states the ratio.") { Default = "snappy" };
     public static readonly Key<int> BloomFilterBits = new("bloomFilterBits", Quantities.Integer.Between(0, 64),
         "Bits per key in the Bloom filters of the state store. 0: no filters.") { Default = "10" };
+    public static readonly Key<ByteCount> ReadAhead = new("readAhead", Quantities.Size.Between(new ByteCount(0), new ByteCount(64 << 20)),
+        "The read-ahead of the disk, as `lsblk -o NAME,RA` shows it in KiB. LevelDB reads this much for each lookup that misses the " +
+        "page cache.") { DefaultNote = "`128KiB`" };
     public static readonly Key<ByteCount> AccountSize = new("accountSize",
         Quantities.Size.Between(new ByteCount(16), new ByteCount(1_000_000)),
         "Size of an account in the state, key included.") { Default = "125B" };
@@ -118,7 +121,7 @@ internal static class NodeKeys
         "Use `none` for comparison only.") { Default = "batch" };
     public static readonly GroupShape Storage = new("the storage group", Engine, State, CheckpointInterval, Nonces, Retention,
         Cache, WriteBuffer,
-        WriteBuffers, Compression, BloomFilterBits, AccountSize, DataSize, WriteAmplification, Sync);
+        WriteBuffers, Compression, BloomFilterBits, ReadAhead, AccountSize, DataSize, WriteAmplification, Sync);
 
     public static readonly Key<SignatureScheme> Scheme = new("scheme", new ChoiceShape<SignatureScheme>([.. CostKeys.Schemes]),
         "Signature scheme of transactions. The signature is always sent with its transaction.") { Default = "ed25519" };

@@ -22,7 +22,7 @@ internal readonly record struct StoreDemand(
             model.ReadCpuNsAt(transactions) + (state * (model.MergeCpuPerByteNs + model.FlushCpuPerByteNs)),
             state * model.LoggedPerByte,
             state * model.WriteAmplification,
-            state * model.MergedPerByte,
+            state * model.MergedPerByte * model.MergeReadShare,
             model.DiskReadsPerTransaction,
             model.BlockBytesOnDisk);
     }

@@ -35,6 +35,9 @@ public sealed record StorageSettings(StateEngine Engine, ByteCount DataSize, Syn
     /// <summary>Whether blocks of the state store are compressed on disk.</summary>
     public bool IsCompressed { get; init; } = true;
 
+    /// <summary>What the operating system reads for a missing page of a mapped file; null for Linux's default.</summary>
+    public ByteCount? ReadAhead { get; init; }
+
     /// <summary>Bits per key of the state store's Bloom filters; 0 for no filters.</summary>
     public int BloomFilterBits { get; init; } = 10;
 

@@ -8,7 +8,7 @@ namespace Aurigraph.Experiment;
 /// needs no lookup (<see cref="LookupShare"/>). Write buffers answer lookups of recently written accounts
 /// (<see cref="TouchedAccounts"/>), and the cache those of cached 4 KB blocks (<see cref="CheApproximation"/>). Filters and indexes share
 /// the cache and take precedence over accounts in up to half of it; what does not fit is read again for every lookup. A miss reads one
-/// block, and one more for each sorted run above it whose filter gives a false positive.</para>
+/// block, and one more for each sorted run above it whose filter gives a false positive. LevelDB has <see cref="BufferedReads"/>.</para>
 /// <para>Accounts in memory: nothing is read. A checkpoint writes each changed page of 512 balances once. Or it writes all
 /// accounts to a file outside the store (<see cref="Whole"/>); then a transaction writes no state of its own.</para>
 /// <para>Writes: a checkpoint goes to the store's own log, which is synced, and then to files, which are merged
@@ -71,7 +71,7 @@ public sealed record StoreModel
     /// <summary>Blocks read from disk per account that is not in the cache; at least 1.</summary>
     public required double BlocksPerMiss { get; init; }
 
-    /// <summary>Size of a block on disk.</summary>
+    /// <summary>The bytes that reading one block takes from the disk.</summary>
     public double BlockBytesOnDisk { get; init; } = BlockBytes;
 
     /// <summary>Bytes of state that a transaction writes if it is alone in its checkpoint.</summary>
@@ -89,6 +89,9 @@ public sealed record StoreModel
 
     /// <summary>Bytes that compactions write per byte of state, after compression. They read as many.</summary>
     public required double MergedPerByte { get; init; }
+
+    /// <summary>The share of those reads that the page cache does not serve, from 0 to 1.</summary>
+    public double MergeReadShare { get; init; } = 1;
 
     /// <summary>CPU time of compactions per byte of state, nanoseconds.</summary>
     public required double MergeCpuPerByteNs { get; init; }
@@ -167,7 +170,7 @@ public sealed record StoreModel
     public double DiskBytesWrittenPerTransaction => StateBytesPerTransaction * (LoggedPerByte + WriteAmplification);
 
     /// <summary>Bytes that compactions read from disk per transaction.</summary>
-    public double DiskBytesMergedPerTransaction => StateBytesPerTransaction * MergedPerByte;
+    public double DiskBytesMergedPerTransaction => StateBytesPerTransaction * MergedPerByte * MergeReadShare;
 
     /// <summary>All bytes that a transaction moves to and from the disk of one node, including the log. A disk of bandwidth B that is
     /// shared by n nodes with the same log limits the rate to B / (n times this).</summary>
@@ -273,7 +276,9 @@ public sealed record StoreModel
         double merged = storage.WriteAmplification is { } all ? all - flushed : tree.MergedPerByte * compression * notBuffered;
         (double named, double written) = experiment.Workload.AccountsInTransfers;
         ExecutionModel execution = executes ? ExecutionModel.Of(experiment) : default;
-        (double cached, double indexBlocks) = looksUp ? Cached(experiment, Share(container.StateCache, container), data, tree) : (1, 0);
+        var buffered = BufferedReads.Of(experiment, container, data * compression);
+        (double cached, double indexBlocks) = !looksUp ? (1, 0)
+            : buffered is null ? Cached(experiment, Share(container.StateCache, container), data, tree) : (buffered.HitRatio, 0);
         double missed = existing * notBuffered * (1 - cached);
         return new StoreModel
         {
@@ -284,7 +289,8 @@ public sealed record StoreModel
             WrittenShare = named > 0 ? written / named : 1,
             BlocksPerMiss = 1 + (DeterministicMath.Pow(FilterErrorPerBit, storage.BloomFilterBits) * tree.RunsAbove)
                 + (missed > 0 ? indexBlocks * notBuffered / missed : 0),
-            BlockBytesOnDisk = BlockBytes * compression,
+            BlockBytesOnDisk = buffered?.MissBytes ?? (BlockBytes * compression),
+            MergeReadShare = 1 - (buffered?.Share ?? 0),
             StateBytesPerTransaction = !stores ? 0
                 : looksUp ? experiment.StateBytesPerTransaction.Bytes
                 : Math.Max(1, costs.StoreReadsPerTransaction * written) * BlockBytes,

@@ -11,13 +11,15 @@ internal sealed class CacheFill(double stateBlocks, double cacheBlocks)
 {
     private double _filled;
 
-    /// <summary>The empty cache of a node in a container; null if the experiment starts warm.</summary>
+    /// <summary>The empty cache of a node in a container; null if the experiment starts warm. The page cache of LevelDB has the pages
+    /// that a new store has just written.</summary>
     public static CacheFill? Of(ExperimentDefinition experiment, Container container)
     {
         double state = experiment.Storage.DataSize.Bytes * experiment.Workload.Accounts.Existing;
         double cache = (double)container.StateCache.Bytes * container.Processes / container.Nodes.Count;
         double block = Math.Max(StoreModel.BlockBytes, experiment.Storage.AccountSize);
-        return experiment.StartsCold && state > 0 ? new CacheFill(state / block, cache / block) : null;
+        return experiment is { StartsCold: true, Storage.Engine: not StateEngine.LevelDb } && state > 0
+            ? new CacheFill(state / block, cache / block) : null;
     }
 
     /// <summary>Returns how many blocks the next lookups add to the cache; 0 once it is full.</summary>

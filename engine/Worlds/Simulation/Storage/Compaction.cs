@@ -138,7 +138,7 @@ internal sealed class Compaction : IKernelEvent
         if (_piece > 0 || _debt == 0)
             return;
         _piece = Math.Min(_debt, PieceBytes);
-        _disk.ReadBehind(_onDisk, OnDisk(_piece), this, ReadDone);
+        _disk.ReadBehind(_onDisk, (long)(OnDisk(_piece) * Model.MergeReadShare), this, ReadDone);
     }
 
     private void Release()
