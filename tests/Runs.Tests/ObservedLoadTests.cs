@@ -20,7 +20,9 @@ public sealed class ObservedLoadTests
         File.WriteAllText(folder[load.Path], load.Text());
         ScenarioReading reading = ScenarioReader.Read(folder["small.yaml"], [$"workload.arrival={{ trace: '{folder[load.Path]}' }}"]);
         Assert.Empty(reading.Errors);
-        Assert.Empty(reading.Warnings.ExceptBy(ScenarioReader.Read(folder["small.yaml"]).Warnings.Select(w => w.Code), w => w.Code));
+        // The small scenario is shorter than these traces.
+        string[] expected = ["workload.trace-peak-unseen", .. ScenarioReader.Read(folder["small.yaml"]).Warnings.Select(w => w.Code)];
+        Assert.Empty(reading.Warnings.ExceptBy(expected, w => w.Code));
         return reading.Experiment!.Workload.Trace!;
     }
 
