@@ -15,6 +15,9 @@ internal sealed class CpuCauses(Evidence run, string finding, ResourceUse? use)
     /// <summary>Without this share of its work, a resource gets half as much again done.</summary>
     private const double WorthRemoving = 1.0 / 3;
 
+    /// <summary>Removing this share of the work gains more than twice the cores would.</summary>
+    private const double EnoughAlone = 0.55;
+
     private const int ParallelismMax = 1_024;
 
     private ExperimentDefinition Scenario => run.Experiment;
@@ -24,8 +27,20 @@ internal sealed class CpuCauses(Evidence run, string finding, ResourceUse? use)
     /// <summary>For cores that are saturated, or whose quota runs out.</summary>
     public Diagnosis Cores(Container[] here, bool isHost)
     {
-        if (Avoidable(CauseKinds.Cores) is { } setting)
-            return setting;
+        if (use is { Largest: WorkKind.StateReads } && use.ShareOf(WorkKind.StateReads, WorkKind.StateWrites) >= EnoughAlone)
+            return new StorageCauses(run).BalancesInMemory(finding) with { Kind = CauseKinds.Cores };
+        Diagnosis more = MoreCores(here, isHost);
+        if (Avoidable(CauseKinds.Cores) is not { Remedy: var setting })
+            return more;
+        return more with
+        {
+            Remedy = use?.ShareOf(WorkKind.Requests, WorkKind.Compression) >= EnoughAlone ? setting
+                : new Remedy($"{setting.Text} {more.Remedy.Text}", [.. setting.Overrides, .. more.Remedy.Overrides]),
+        };
+    }
+
+    private Diagnosis MoreCores(Container[] here, bool isHost)
+    {
         int nodes = here.Sum(c => c.Nodes.Count);
         // More cores stay idle unless contracts may use them.
         if (use?.Largest == WorkKind.Contracts && !isHost && here[0].Cores >= nodes * Scenario.ApplyParallelism)

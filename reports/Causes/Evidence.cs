@@ -21,11 +21,13 @@ internal sealed class Evidence(RunResult result, ExperimentDefinition experiment
 
     public Changes Changes { get; } = new(experiment.Deployment, outline);
 
-    /// <summary>By how much a saturated resource must grow for the offered load, from 2 to 32.</summary>
+    /// <summary>By how much a saturated resource must grow for the offered load, from 2 to 32. A node that is behind refuses queries
+    /// however little it lacks, so those say nothing.</summary>
     public int Factor => (int)Math.Clamp(
         Math.Ceiling(Math.Max(
             Headroom * result.Throughput.FirstAttemptTps / Math.Max(1, result.Throughput.CommittedTps),
-            result.Queries is { } queries ? Headroom * queries.OfferedPerSecond / Math.Max(1, queries.AnsweredPerSecond) : 0)),
+            result.Queries is { Refused: 0 } queries
+                ? Headroom * queries.OfferedPerSecond / Math.Max(1, queries.AnsweredPerSecond) : 0)),
         FactorMin, FactorMax);
 
     /// <summary>The size of a transaction with its signature, bytes.</summary>

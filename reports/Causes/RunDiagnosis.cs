@@ -24,7 +24,7 @@ public static class RunDiagnosis
         ArgumentNullException.ThrowIfNull(result);
         ArgumentNullException.ThrowIfNull(experiment);
         var run = new Evidence(result, experiment, outline);
-        return RunJudgement.Finding(result) switch
+        Diagnosis? found = RunJudgement.Finding(result) switch
         {
             RunFinding.Violation => new FaultCauses(run).OfViolation(),
             RunFinding.DoesNotFit => new ResourceCauses(run).DoesNotFit(),
@@ -40,6 +40,7 @@ public static class RunDiagnosis
             _ when MissedLimit.Of(run) is { } missed => Slow(run, missed) ?? Standstill(run) ?? Busiest(run),
             _ => Standstill(run),
         };
+        return found is null ? null : NextLimits.AddTo(found, run);
     }
 
     /// <summary>Why a node lags and what helps, as sentences for a warning.</summary>

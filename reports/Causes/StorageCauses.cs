@@ -139,7 +139,8 @@ internal sealed class StorageCauses(Evidence run)
         + (DiskFootprint.Archives(container) ? 2 * BytesPerSecond * run.Experiment.LoadTime.Seconds
             : container.Role == NodeRole.Validator ? LogBytes : 0));
 
-    private IEnumerable<string> FasterDisks(Container[] containers, int factor)
+    /// <summary>Multiplies the bandwidth of the disks of some containers, and divides the time of a sync.</summary>
+    public IEnumerable<string> FasterDisks(Container[] containers, int factor)
     {
         CostTable costs = run.Experiment.Costs;
         string? Bandwidth(HostDisk? disk) =>

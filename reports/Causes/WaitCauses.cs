@@ -58,10 +58,15 @@ internal sealed class WaitCauses(Evidence run)
         // A batch that fills before its timer ends gets shorter only if the timer ends sooner than that.
         double openMs = Math.Min(Scenario.Batching.MaxDelay.Milliseconds, run.Result.Phases.Batching.P95 / 0.9 ?? double.MaxValue);
         double shorterMs = Math.Min(openMs / 2, (limitMs > 0 ? limitMs : openMs) / Shorter);
-        return Evidence.Found(CauseKinds.BatchDelay,
-            $"{finding} A transaction waits up to {Scenario.Batching.MaxDelay} for its batch to close.",
-            "Close batches sooner. Smaller batches cost more CPU time and more syncs.",
-            $"batching.maxDelay={Duration.FromMilliseconds(Changes.Rounded(Math.Max(0.01, shorterMs)))}");
+        string cause = $"{finding} A transaction waits up to {Scenario.Batching.MaxDelay} for its batch to close.";
+        string sooner = $"batching.maxDelay={Duration.FromMilliseconds(Changes.Rounded(Math.Max(0.01, shorterMs)))}";
+        // Writes share their syncs when a disk gets full, but reads then have to wait for each of those.
+        int times = (int)Math.Ceiling(run.Result.Containers.Max(c => c.DiskUtilisation) * openMs / shorterMs / LoadShares.Queueing);
+        if (times <= 1 || !(run.Result.Storage.ReadsPerTransaction > 0))
+            return Evidence.Found(CauseKinds.BatchDelay, cause, "Close batches sooner. That costs more CPU time and syncs.", sooner);
+        return Evidence.Found(CauseKinds.BatchDelay, cause,
+            $"Close batches sooner. The disks may then have to be {Evidence.Times(times)} as fast, because each batch needs a sync.",
+            [sooner, .. new StorageCauses(run).FasterDisks([.. run.Deployment.Containers], times)]);
     }
 
     /// <summary>Whether a wait for the ledger is about as long as one round of ordinary batches, so that no queue has formed.</summary>

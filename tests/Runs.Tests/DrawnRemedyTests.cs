@@ -72,19 +72,19 @@ public sealed class DrawnRemedyTests(ITestOutputHelper output)
             $"{verdict} | {before.Diagnosis?.Cause} | {string.Join(' ', remedy)} | {string.Join(';', scenario)}");
     }
 
-    /// <summary>The improvement of the figure that the verdict names. A rate cannot exceed its load, so reaching that counts in
-    /// full.</summary>
+    /// <summary>The improvement of the figure that the verdict names. A rate cannot exceed its load, so reaching that is
+    /// enough.</summary>
     private static double GainOf(RunResult before, RunResult after)
     {
         static double Lag(RunResult result) => result.Nodes.Max(node => node.LagMs.P95 ?? 0);
-        static double Rise(double from, double to) => (to / Math.Max(1, from)) - 1;
+        static double Rise(double from, double to, bool isReached) => Math.Max((to / Math.Max(1, from)) - 1, isReached ? GainMin : -1);
         return RunJudgement.Finding(before) switch
         {
             RunFinding.NodesBehind => 1 - (Lag(after) / Lag(before)),
             RunFinding.QueriesUnanswered =>
-                RunJudgement.AnswersQueries(after) ? 1 : Rise(before.Queries!.AnsweredPerSecond, after.Queries!.AnsweredPerSecond),
+                Rise(before.Queries!.AnsweredPerSecond, after.Queries!.AnsweredPerSecond, RunJudgement.AnswersQueries(after)),
             RunFinding.Committed => 1 - (after.Thresholds[0].Actual / before.Thresholds[0].Actual) ?? 0,
-            _ => RunJudgement.Saturated(after) ? Rise(before.Throughput.CommittedTps, after.Throughput.CommittedTps) : 1,
+            _ => Rise(before.Throughput.CommittedTps, after.Throughput.CommittedTps, !RunJudgement.Saturated(after)),
         };
     }
 

@@ -1,5 +1,6 @@
 using Aurigraph.Measurement;
 using Aurigraph.Measurement.Profiles;
+using Aurigraph.Simulation.Recording;
 using Aurigraph.Simulation.World;
 using Aurigraph.Worlds.Recording;
 
@@ -41,6 +42,7 @@ internal sealed class Profiler(SimulatedWorld world)
             return [];
         WorkReading end = _edges.Count > 1 ? _edges[1] : new WorkReading(world);
         IEnumerable<Bottleneck> busy = BottleneckRule.Hardware(result.Hosts, []).Concat(BottleneckRule.Hardware([], result.Containers))
+            .Concat(world.Usage.Parts).Concat(ApplyLanes())
             .Where(resource => resource.Utilisation >= BusyMin).OrderByDescending(resource => resource.Utilisation).Take(BusiestMax);
         return
         [
@@ -48,5 +50,13 @@ internal sealed class Profiler(SimulatedWorld world)
                 .Select(r => new ResourceUse(r, new WorkTimes().Add(end.Of(r)).Add(start.Of(r), factor: -1).Shares()))
                 .Where(use => use.Shares.Count > 0),
         ];
+    }
+
+    private IEnumerable<Bottleneck> ApplyLanes()
+    {
+        (UsageSnapshot start, UsageSnapshot end) = (world.Usage.Start, world.Usage.End);
+        double length = Math.Max(1, (end.At - start.At).Nanoseconds);
+        return world.Nodes.Select((node, i) =>
+            Bottleneck.At("apply", ResourcePlace.OfNode(node.Id), (end.Nodes[i].Apply - start.Nodes[i].Apply).Nanoseconds / length));
     }
 }

@@ -27,7 +27,7 @@ internal sealed class Suspects(BusyHistory history, CommitPath path, double from
             BehindWindow(Likelier(At(path.Origin, WaitCause.Egress, WaitCause.Window), At(path.Leader, WaitCause.Ingress))),
         WaitPhase.Ordering => Likelier(
             Likelier(At(path.Leader, WaitCause.Disk, WaitCause.Egress, WaitCause.Window), AtQuorum()), SendingBodies()),
-        WaitPhase.Apply => Likelier(At(path.Leader, WaitCause.Apply, WaitCause.StoreStall, Lookups), At(path.Origin)),
+        WaitPhase.Apply => UntilNoticed(At(path.Leader, WaitCause.Apply, WaitCause.StoreStall, Lookups)),
         _ => At(path.Origin, WaitCause.Apply, WaitCause.Egress, Lookups),
     };
 
@@ -38,6 +38,9 @@ internal sealed class Suspects(BusyHistory history, CommitPath path, double from
 
     /// <summary>A window also fills when what it has let through is held up further on.</summary>
     private Gauge? BehindWindow(Gauge? found) => found?.Cause == WaitCause.Window ? Likelier(found, AtValidators()) : found;
+
+    /// <summary>The admitting node only has to read a notice, so it counts only if the leader was not busy.</summary>
+    private Gauge? UntilNoticed(Gauge? atLeader) => Rank(atLeader) >= LoadShares.Queueing ? atLeader : Likelier(atLeader, At(path.Origin));
 
     /// <summary>Followers may get a body later than the leader.</summary>
     private Gauge? SendingBodies() => Array.Find(history.Of(path.Origin), gauge => gauge.Cause == WaitCause.Egress && Rank(gauge) > 0);
