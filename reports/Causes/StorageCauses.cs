@@ -65,7 +65,8 @@ internal sealed class StorageCauses(Evidence run)
         string size = NumberFormat.Bytes(WholeCheckpoint.Of(run.Experiment, container)?.Bytes ?? 0);
         return Evidence.Found(CauseKinds.Checkpoints,
             $"{finding} Every {NumberFormat.Span(interval.Seconds)}, {who} of {size} to that disk.",
-            "Write checkpoints less often. That makes the pauses rarer, and a restart slower. Only a faster disk makes them shorter.",
+            "Write checkpoints less often. That makes the pauses rarer, and a restart slower. Only a faster disk makes them shorter. "
+                + "A run that is shorter than the new interval shows none of them.",
             $"storage.checkpointInterval={interval * SlowerCheckpoints}");
     }
 

@@ -23,8 +23,9 @@ internal sealed class Suspects(BusyHistory history, CommitPath path, double from
     {
         WaitPhase.Admission or WaitPhase.Request => At(path.Origin, WaitCause.Ingress, WaitCause.Egress),
         WaitPhase.Batching => BehindWindow(At(path.Origin, WaitCause.Window)),
+        // The leader writes a large body to its disk before it proposes the batch.
         WaitPhase.Dissemination =>
-            BehindWindow(Likelier(At(path.Origin, WaitCause.Egress, WaitCause.Window), At(path.Leader, WaitCause.Ingress))),
+            BehindWindow(Likelier(At(path.Origin, WaitCause.Egress, WaitCause.Window), At(path.Leader, WaitCause.Ingress, WaitCause.Disk))),
         WaitPhase.Ordering => Likelier(
             Likelier(At(path.Leader, WaitCause.Disk, WaitCause.Egress, WaitCause.Window), AtQuorum()), SendingBodies()),
         WaitPhase.Apply => UntilNoticed(At(path.Leader, WaitCause.Apply, WaitCause.StoreStall, Lookups)),
@@ -77,6 +78,8 @@ internal sealed class Suspects(BusyHistory history, CommitPath path, double from
             WaitCause.Pause or WaitCause.Quota or WaitCause.StoreStall => 2 + share,
             WaitCause.Window => share * LoadShares.Queueing,
             WaitCause.EventLoop or WaitCause.Apply => share,
+            // Cores take turns between short and long work, so a disk or NIC that is as full delays more.
+            WaitCause.Cores => share >= LoadShares.Saturated ? 1 + (share / 2) : share * LoadShares.Queueing,
             _ => share >= LoadShares.Saturated ? 1 + share : share,
         };
     }
