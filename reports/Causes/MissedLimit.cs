@@ -52,6 +52,7 @@ internal sealed record MissedLimit(string Path, double LimitMs, double ActualMs)
         WaitPart blamed = isTail ? telling : slow.MaxBy(part => part.Ms)!;
         string subject = (isOfAll ? "On average, " : "The slow ") + (IsOfQueries ? "queries" : "transactions");
         return (blamed,
-            $"{subject} take {NumberFormat.Elapsed(totalMs)}, and spend {NumberFormat.Elapsed(blamed.Ms)} of that {WaitWords.Spent(blamed)}.");
+            $"{subject} take {NumberFormat.Elapsed(totalMs)}, and spend {NumberFormat.Elapsed(blamed.Ms)} of that "
+            + $"{WaitWords.Spent(blamed)}.");
     }
 }

@@ -138,7 +138,7 @@ public sealed record Verdict(string Sentence, string Beneath, bool Holds)
     private static string Retries(Throughput t)
     {
         string wasted = t.GoodputTps < LoadShares.Carried * t.CommittedTps
-            ? $" The nodes committed another {NumberFormat.Short(t.CommittedTps - t.GoodputTps.Value)} TPS after their clients had given up."
+            ? $" The nodes committed another {NumberFormat.Short(t.CommittedTps - t.GoodputTps.Value)} TPS after their clients gave up."
             : "";
         return t.Retries == 0 ? "" : $" Clients made {NumberFormat.Plural(t.Retries, "retry", "retries")}.{wasted}";
     }

@@ -29,6 +29,7 @@ public sealed class MetricTableTests
         string[] records = [.. Numbers(typeof(RunResult), MetricScope.Run, "")
             .Where(n => !n.EndsWith(".unfinished", StringComparison.Ordinal) && !n.EndsWith(".waitedMs", StringComparison.Ordinal))
             .Append("Run finality.notFinal").Append("Run finality.waitedMax")
+            .Append("Run throughput.firstAttemptTps").Append("Run throughput.retries")
             .Append("Run queries.unanswered").Append("Run queries.answeredShare").Order(StringComparer.Ordinal)];
         Assert.Equal(records, table);
     }
@@ -63,9 +64,10 @@ public sealed class MetricTableTests
             }
             Type? item = inner.IsGenericType && inner.GetGenericTypeDefinition() == typeof(IReadOnlyList<>)
                 ? inner.GetGenericArguments()[0] : null;
-            if (item is null && !inner.IsGenericType)
+            // The outcomes of all kinds are added up.
+            if ((item is null && !inner.IsGenericType) || item == typeof(KindOutcomes))
             {
-                foreach (string number in Numbers(inner, scope, full))
+                foreach (string number in Numbers(item ?? inner, scope, full))
                     yield return number;
             }
             else if (item is not null && !Series.Contains(item))

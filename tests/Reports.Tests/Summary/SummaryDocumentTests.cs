@@ -27,7 +27,7 @@ public class SummaryDocumentTests
     [InlineData("environment", "os cpu cores runtime")]
     [InlineData("wall", "seconds events eventsPerSecond virtualSeconds committedBatches")]
     [InlineData("throughput",
-        "offeredTps admittedTps committedTps goodputTps submitted admitted final committed "
+        "offeredTps firstAttemptTps admittedTps committedTps goodputTps submitted retries admitted final committed "
         + "rejected rejections abandoned committedUnacknowledged inFlight lost")]
     [InlineData("finality", "count mean p50 p90 p95 p99 p999 max notFinal waitedMax isAtLeast")]
     [InlineData("intervals", "submitToCommit submitToApplied proposeToCommit")]

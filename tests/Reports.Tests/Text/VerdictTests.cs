@@ -31,7 +31,7 @@ public class VerdictTests
     {
         var verdict = Verdict.Of(Quiet, Plain);
 
-        Assert.Equal("Option B sustained 183K TPS and lost nothing. 95 % of the transactions were final within 96 ms.", verdict.Sentence);
+        Assert.Equal("option-b-lan sustained 183K TPS and lost nothing. 95 % of the transactions were final within 96 ms.", verdict.Sentence);
         Assert.Equal("The scenario sets no threshold. The busiest resource is the next limit: the apply lane of leader validator-11 is 80 % busy.",
             verdict.Beneath);
         Assert.True(verdict.Holds);
@@ -71,7 +71,7 @@ public class VerdictTests
             Bottleneck = new Bottleneck("cpu", "this machine", 0.71),
         };
 
-        Assert.Equal("Option B did not sustain its load. It committed 160 (53 %) of the 300 TPS offered, because 500 transactions found their node down.",
+        Assert.Equal("option-b-lan did not sustain its load. It committed 160 (53 %) of the 300 TPS offered, because 500 transactions found their node down.",
             Verdict.Of(result, Plain).Sentence);
     }
 
@@ -86,7 +86,7 @@ public class VerdictTests
         var verdict = Verdict.Of(result, Plain);
 
         Assert.Equal(
-            "Option B did not sustain its load. It committed 412K (41 %) of the 1.0M TPS offered, because the apply lane of leader validator-3 is 99 % busy.",
+            "option-b-lan did not sustain its load. It committed 412K (41 %) of the 1.0M TPS offered, because the apply lane of leader validator-3 is 99 % busy.",
             verdict.Sentence);
         Assert.DoesNotContain("next limit", verdict.Beneath, StringComparison.Ordinal);
     }
@@ -107,7 +107,7 @@ public class VerdictTests
         };
 
         Assert.Equal(
-            "Option B did not sustain its load. It committed 100K (50 %) of the 200K TPS offered, because full mempools rejected 3,000,000 transactions.",
+            "option-b-lan did not sustain its load. It committed 100K (50 %) of the 200K TPS offered, because full mempools rejected 3,000,000 transactions.",
             Verdict.Of(result, Plain).Sentence);
     }
 
@@ -159,7 +159,7 @@ public class VerdictTests
         var verdict = Verdict.Of(result, Plain);
 
         Assert.Equal(
-            "Option B does not fit its memory: 2 of 14 containers need more memory than the limit before the first transaction; validator-container-1 needs 477 MB and has 384 MB.",
+            "option-b-lan does not fit its memory: 2 of 14 containers need more memory than the limit before the first transaction; validator-container-1 needs 477 MB and has 384 MB.",
             verdict.Sentence);
         Assert.False(verdict.Holds);
     }
@@ -175,11 +175,11 @@ public class VerdictTests
         var verdict = Verdict.Of(result, Plain);
 
         Assert.Equal(
-            "Option B does not fit under load: 1 of 14 containers exceeded the memory limit and was killed (2 kills). It committed 120K of the 200K TPS offered.",
+            "option-b-lan does not fit under load: 1 of 14 containers exceeded the memory limit and was killed (2 kills). It committed 120K of the 200K TPS offered.",
             verdict.Sentence);
         Assert.False(verdict.Holds);
         var taken = new MemoryFault(Duration.Zero, "validator-1", new ByteCount(1), Duration.FromSeconds(1), null, null);
-        Assert.StartsWith("Option B does not fit while faults take memory: 1 of 14 containers exceeded",
+        Assert.StartsWith("option-b-lan does not fit while faults take memory: 1 of 14 containers exceeded",
             Verdict.Of(result, Plain with { Faults = [taken] }).Sentence, StringComparison.Ordinal);
     }
 
@@ -195,7 +195,7 @@ public class VerdictTests
         var verdict = Verdict.Of(result, Plain);
 
         Assert.Equal(
-            "Option B violated safety: Batch business-1/1/7 was acknowledged and is not in the log. The report lists one more violation.",
+            "option-b-lan violated safety: Batch business-1/1/7 was acknowledged and is not in the log. The report lists one more violation.",
             verdict.Sentence);
         Assert.StartsWith("Exit code 4; seed 42 replays it.", verdict.Beneath, StringComparison.Ordinal);
         Assert.False(verdict.Holds);
@@ -206,7 +206,7 @@ public class VerdictTests
     {
         var verdict = Verdict.Of(Quiet with { Partial = true, Wall = Quiet.Wall with { VirtualSeconds = 12.3 } }, Plain);
 
-        Assert.StartsWith("The run was cut short after 12.3 s. Option B sustained", verdict.Sentence, StringComparison.Ordinal);
+        Assert.StartsWith("The run was cut short after 12.3 s. option-b-lan sustained", verdict.Sentence, StringComparison.Ordinal);
         Assert.False(verdict.Holds);
     }
 
@@ -237,7 +237,7 @@ public class VerdictTests
             Throughput = Quiet.Throughput with { OfferedTps = 200_000, CommittedTps = 100_000 },
         };
 
-        Assert.StartsWith("The run was cut short after 12 s. Option B committed 100K (50 %) of the 200K TPS offered",
+        Assert.StartsWith("The run was cut short after 12 s. option-b-lan committed 100K (50 %) of the 200K TPS offered",
             Verdict.Of(result, Plain).Sentence, StringComparison.Ordinal);
     }
 
@@ -260,7 +260,7 @@ public class VerdictTests
                 Finality = Distribution.Empty,
             };
 
-        Assert.Equal("Option B was offered no load, so nothing was measured.", Verdict.Of(result, Plain).Sentence);
+        Assert.Equal("option-b-lan was offered no load, so nothing was measured.", Verdict.Of(result, Plain).Sentence);
     }
 
     [Fact]
@@ -273,7 +273,7 @@ public class VerdictTests
             Consensus = Quiet.Consensus with { LeaderlessMs = 30_000 },
         };
 
-        Assert.Equal("Option B did not sustain its load. It committed none of the 183K TPS offered on average (the target is 200K TPS), "
+        Assert.Equal("option-b-lan did not sustain its load. It committed none of the 183K TPS offered on average (the target is 200K TPS), "
             + "because no quorum followed a leader for 30 s.",
             Verdict.Of(result, Plain).Sentence);
     }
@@ -303,7 +303,7 @@ public class VerdictTests
         var verdict = Verdict.Of(SampleResult.Evaluated(result, Lenient), Lenient);
 
         Assert.StartsWith(
-            "Option B did not sustain its load. It committed 100 (25 %) of the 400 TPS offered, because nothing was committed for 22 s of 30 s (validator-2 crashed, and no leader had a quorum).",
+            "option-b-lan did not sustain its load. It committed 100 (25 %) of the 400 TPS offered, because nothing was committed for 22 s of 30 s (validator-2 crashed, and no leader had a quorum).",
             verdict.Sentence, StringComparison.Ordinal);
         Assert.Contains("8,800 of 11,800 were not final when the run ended", verdict.Sentence, StringComparison.Ordinal);
         Assert.StartsWith("Its one threshold holds, but it does not check whether the load is sustained.", verdict.Beneath,
@@ -356,8 +356,8 @@ public class VerdictTests
     }
 
     [Theory]
-    [InlineData(270, "Option B sustained 150K TPS (less than the 200K offered, because some became final after the window)")]
-    [InlineData(9_000, "Option B did not sustain its load. It committed 150K (75 %) of the 200K TPS offered")]
+    [InlineData(270, "option-b-lan sustained 150K TPS (less than the 200K offered, because some became final after the window)")]
+    [InlineData(9_000, "option-b-lan did not sustain its load. It committed 150K (75 %) of the 200K TPS offered")]
     public void A_load_that_rises_until_the_window_ends_is_carried_unless_a_queue_grew(double longestMs, string sentence)
     {
         RunResult result = Quiet with
@@ -393,7 +393,7 @@ public class VerdictTests
             Elections = [new ElectionRow(0, 160, 160, 1, NodeId.Validator(1))],
             Faults = [],
         };
-        Assert.StartsWith(isCarried ? "Option B sustained" : "Option B did not sustain its load.", Verdict.Of(result, Plain).Sentence, StringComparison.Ordinal);
+        Assert.StartsWith(isCarried ? "option-b-lan sustained" : "option-b-lan did not sustain its load.", Verdict.Of(result, Plain).Sentence, StringComparison.Ordinal);
     }
 
     private static ExperimentDefinition Lenient => SampleResult.With(new Threshold("lost == 0", "lost", "==", 0));

@@ -65,7 +65,8 @@ internal sealed partial class DemandModel
         if (messages <= 0)
             return;
         (int from, int to) = (sender.Container, receiver.Container);
-        double onWire = IsCompressed(bytesEach) ? bytesEach * _experiment.Network.Compression!.RatioWith(randomEach / bytesEach) : bytesEach;
+        double onWire =
+            IsCompressed(bytesEach) ? bytesEach * _experiment.Network.Compression!.RatioWith(randomEach / bytesEach) : bytesEach;
         double cost = messages * (_costs.MessageConstantNs + (_costs.MessagePerByteNs * onWire));
         double packed = IsCompressed(bytesEach) ? messages * bytesEach : 0;
         OnLoop(demand, sender, Work.Messages, cost + (packed * _costs.CompressPerByteNs), follows);
