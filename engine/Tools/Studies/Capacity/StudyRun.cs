@@ -2,7 +2,6 @@ using System.Collections.Concurrent;
 using Aurigraph.Capacity.Accuracy;
 using Aurigraph.Capacity.Ceilings;
 using Aurigraph.Capacity.Draws;
-using Aurigraph.Capacity.Planning;
 using Aurigraph.Capacity.Search;
 using Aurigraph.Capacity.Study;
 using Aurigraph.Experiment;
@@ -48,7 +47,7 @@ public sealed class StudyRun
         foreach (EarlyKnee knee in scenarios.Select(s => Calculated(s.Experiment)).OfType<EarlyKnee>())
             tally.Estimated(knee);
         CapacityStudy study = new StudyRun(scenarios, jobs, tally).RunAsync(order, display, cancellation).GetAwaiter().GetResult();
-        return study with { Effort = tally.Effort(jobs.Slots) };
+        return CheapestChange.AddTo(study, scenarios) with { Effort = tally.Effort(jobs.Slots) };
     }
 
     /// <summary>The lowest ceiling; null if nothing limits the rate, or if clients wait for answers and so have none.</summary>
@@ -114,37 +113,22 @@ public sealed class StudyRun
         SearchSet searches, LoadedScenario scenario, ScenarioSearch search, CancellationToken cancellation)
     {
         CapacitySettings settings = searches.Order.Settings;
-        var change = new HeadStart<PlanTarget, string>(token => GuessTargetAsync(scenario.Experiment, settings, token),
-            (target, token) => ProposedChange.FindAsync(scenario, target, token), cancellation);
-        await using (change.ConfigureAwait(false))
+        ScenarioCapacity found = await search.FindAsync(cancellation).ConfigureAwait(false);
+        _probes.Entered(found.Name, found.NeedsBetterSettings ? SearchStage.Settings : SearchStage.Done);
+        found = Keep(found with { Likely = LikelyRangeOf(scenario, found) });
+        IProbeRunner tuning = ProbesFor(ProbePurpose.Settings);
+        found = Keep(found with
         {
-            ScenarioCapacity found = await search.FindAsync(cancellation).ConfigureAwait(false);
-            _probes.Entered(found.Name, found.NeedsBetterSettings ? SearchStage.Settings : SearchStage.Done);
-            found = Keep(found with { Likely = LikelyRangeOf(scenario, found) });
-            IProbeRunner tuning = ProbesFor(ProbePurpose.Settings);
-            found = Keep(found with
-            {
-                Tuned = await TunedScenario.FindAsync(scenario, found, settings.Conditions, tuning, cancellation).ConfigureAwait(false),
-            });
-            _probes.Entered(found.Name, SearchStage.Done);
-            if (found.Outcome is not (CapacityOutcome.Sustained or CapacityOutcome.DoesNotFit))
-                return found;
-            if (found.Knee is not null && _claims.RateOf(found) is { } claimed)
-            {
-                IProbeRunner probes = ProbesFor(ProbePurpose.Claims);
-                found = found with
-                {
-                    ClaimMode = await ClaimModeSearch.FindAsync(probes, settings, found, claimed, searches.Log, cancellation)
-                        .ConfigureAwait(false),
-                };
-            }
-            PlanTarget wanted = ProposedChange.TargetOf(scenario.Experiment, found.Knee?.Mid ?? 0, settings.Conditions);
-            return Keep(wanted.Tps <= 0 ? found : found with
-            {
-                CheapestChange = await change.TakeAsync(wanted).ConfigureAwait(false)
-                    ?? await ProposedChange.FindAsync(scenario, wanted, cancellation).ConfigureAwait(false),
-            });
-        }
+            Tuned = await TunedScenario.FindAsync(scenario, found, settings.Conditions, tuning, cancellation).ConfigureAwait(false),
+        });
+        _probes.Entered(found.Name, SearchStage.Done);
+        if (found.Knee is null || _claims.RateOf(found) is not { } claimed)
+            return found;
+        IProbeRunner probes = ProbesFor(ProbePurpose.Claims);
+        return Keep(found with
+        {
+            ClaimMode = await ClaimModeSearch.FindAsync(probes, settings, found, claimed, searches.Log, cancellation).ConfigureAwait(false),
+        });
     }
 
     private static LikelyRange? LikelyRangeOf(LoadedScenario scenario, ScenarioCapacity found)
@@ -170,14 +154,6 @@ public sealed class StudyRun
             : await new ContrastStudy(ProbesFor(ProbePurpose.Contrast), study.Conditions)
                 .FindAsync(_scenarios[0], knee.Mid, _scenarios[Math.Max(1, place)], cancellation).ConfigureAwait(false);
         return study with { Contrast = contrast, Cases = CaseStudy.Of(_scenarios[place], subject) };
-    }
-
-    /// <summary>The target of the proposed change, as soon as the knee is known and the calculation delays no first knee.</summary>
-    private async Task<PlanTarget?> GuessTargetAsync(
-        ExperimentDefinition scenario, CapacitySettings settings, CancellationToken cancellation)
-    {
-        await Task.WhenAll(_tally.FirstKnees, _tally.Settled(scenario.Name)).WaitAsync(cancellation).ConfigureAwait(false);
-        return _tally.KneeOf(scenario.Name) is { Tps: > 0 } knee ? ProposedChange.TargetOf(scenario, knee.Tps, settings.Conditions) : null;
     }
 
     private static IEnumerable<ulong> SeedsOf(CapacitySettings settings, List<ScenarioCapacity> done, ExperimentDefinition first) =>
