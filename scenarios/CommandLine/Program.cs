@@ -1,6 +1,7 @@
 using System.CommandLine;
 using System.CommandLine.Completions;
 using System.CommandLine.Help;
+using System.CommandLine.Parsing;
 using Aurigraph.CommandLine.Arguments;
 using Aurigraph.CommandLine.Commands;
 using Aurigraph.CommandLine.Execution;
@@ -85,7 +86,8 @@ public static class Program
     private static IEnumerable<string> Corrections(ParseResult parsed)
     {
         Command command = parsed.CommandResult.Command;
-        return parsed.UnmatchedTokens.Select(t => (Written: t, Meant: t.StartsWith("--", StringComparison.Ordinal)
+        IEnumerable<string> takenForFiles = parsed.CommandResult.Children.OfType<ArgumentResult>().SelectMany(CommonArguments.OptionsIn);
+        return parsed.UnmatchedTokens.Concat(takenForFiles).Select(t => (Written: t, Meant: t.StartsWith("--", StringComparison.Ordinal)
             ? OptionMeant(t, command)
             : NearestName.Of(t, command.Subcommands.Select(c => c.Name))))
             .Where(c => c.Meant is not null).Select(c => $"Did you mean `{c.Meant}` instead of `{c.Written}`?");

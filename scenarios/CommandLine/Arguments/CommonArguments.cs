@@ -27,7 +27,7 @@ internal static class CommonArguments
         Arity = ArgumentArity.OneOrMore,
         // Without it, the help would list all catalog names in its place.
         HelpName = "FILE",
-        Validators = { RefuseEmpty },
+        Validators = { RefuseEmpty, RefuseOptions },
         CompletionSources = { CatalogNames },
     };
 
@@ -81,6 +81,16 @@ internal static class CommonArguments
     /// <summary>The files without duplicates.</summary>
     public static IReadOnlyList<string> Distinct(IReadOnlyList<string> files) =>
         [.. files.DistinctBy(Path.GetFullPath, StringComparer.Ordinal)];
+
+    /// <summary>The misspelt options that an argument has taken for names of files.</summary>
+    public static IEnumerable<string> OptionsIn(ArgumentResult argument) => argument.Tokens.Select(token => token.Value)
+        .Where(word => word.StartsWith("--", StringComparison.Ordinal) && !Path.Exists(word));
+
+    private static void RefuseOptions(ArgumentResult argument)
+    {
+        foreach (string option in OptionsIn(argument))
+            argument.AddError($"{option}: this command has no such option.");
+    }
 
     private static IEnumerable<CompletionItem> CatalogNames(CompletionContext context) =>
         Catalog.BuiltIn.Scenarios().Select(s => new CompletionItem(s.Name, detail: s.Description));

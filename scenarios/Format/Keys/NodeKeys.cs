@@ -123,7 +123,12 @@ internal static class NodeKeys
         Cache, WriteBuffer,
         WriteBuffers, Compression, BloomFilterBits, ReadAhead, AccountSize, DataSize, WriteAmplification, Sync);
 
-    public static readonly Key<SignatureScheme> Scheme = new("scheme", new ChoiceShape<SignatureScheme>([.. CostKeys.Schemes]),
+    public static readonly Key<SignatureScheme> Scheme = new("scheme",
+        new ChoiceShape<SignatureScheme>([.. CostKeys.Schemes])
+        {
+            Misplaced = ("dilithium", "the standard for Dilithium is ML-DSA, so write `ml-dsa-44` for level 2, `ml-dsa-65` for level 3, "
+                + "or `ml-dsa-87` for level 5"),
+        },
         "Signature scheme of transactions. The signature is always sent with its transaction.") { Default = "ed25519" };
     public static readonly Key<VerifyAt> Verify = new("verify",
         new ChoiceShape<VerifyAt>(("ingress", VerifyAt.Ingress), ("every-validator", VerifyAt.EveryValidator),

@@ -14,7 +14,8 @@ internal sealed class ChoiceShape<T> : ScalarShape<T>
     /// <param name="choices">Words and their values.</param>
     public ChoiceShape(params (string Name, T Value)[] choices) => _choices = choices;
 
-    /// <summary>A word that belongs to another key, and what to write instead; null if there is none.</summary>
+    /// <summary>A word that belongs to another key or has another name here, and what to write instead; null if there is none.
+    /// It also applies to a value that contains the word.</summary>
     public (string Word, string Remedy)? Misplaced { get; init; }
 
     /// <inheritdoc/>
@@ -38,7 +39,7 @@ internal sealed class ChoiceShape<T> : ScalarShape<T>
                 return true;
             }
         }
-        string hint = Misplaced is var (word, remedy) && word == scalar.Text
+        string hint = Misplaced is var (word, remedy) && scalar.Text.Contains(word, StringComparison.OrdinalIgnoreCase)
             ? $"; {remedy}"
             : NearestName.Hint(scalar.Text, _choices.Select(c => c.Name));
         context.Errors.Add(node, path, $"{node.Kind} was found where {Expected} was expected{hint}");
