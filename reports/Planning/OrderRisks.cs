@@ -9,6 +9,9 @@ namespace Aurigraph.Reports.Planning;
 /// <summary>Says what could go wrong with an order.</summary>
 internal static class OrderRisks
 {
+    /// <summary>A spread placement group of EC2 takes this many machines in a zone.</summary>
+    private const int SpreadGroupMax = 7;
+
     /// <summary>Whole sentences, the worst first: losing data, then stopping, then missing the target. There is at least one.</summary>
     public static IEnumerable<string> Of(Plan design, PlanRules rules)
     {
@@ -35,7 +38,7 @@ internal static class OrderRisks
         if (rules.Machines?.Allowed.Contains(MachineTrait.Arm) == true)
             yield return "You allowed Arm machines, but the costs were measured on x86-64.";
         if (rules is { Survive: LossUnit.Host, Machines.Volumes.Count: > 0 } && !deployment.HasBorders())
-            yield return "Two rented machines may share one server. Start them in a spread placement group, so that they fail separately.";
+            yield return $"Two rented machines may share one server. Start them in {Placement(deployment)}, so that they fail separately.";
         bool lacksDisk = lines
             .Any(line => line is { Kind: BillKind.Machine, Price: null, Machine.Host: { Disk: not { StatesSpeed: true } } });
         yield return $"The design assumes {(lacksDisk ? "cores and disks" : "cores")} as fast as in the cost table "
@@ -49,6 +52,9 @@ internal static class OrderRisks
         if (lines.Any(line => line is { Disk: { Provisioned: null, IsErasedByStop: false }, Users.Count: > 0 }))
             yield return "Local disks are lost with their machine, and several disks of one machine are striped without redundancy.";
     }
+
+    private static string Placement(Deployment deployment) => deployment.Hosts.Count <= SpreadGroupMax ? "a spread placement group"
+        : "one spread placement group for each role (a role with more than seven machines needs a partition group)";
 
     private static string Spare(Deployment deployment) => deployment.Gateways.Count == 1 ? "; --survive adds a second gateway" : "";
 }

@@ -154,6 +154,11 @@ internal sealed class MachineColumns
     public int IndexOf(string key) =>
         _found.GetValueOrDefault(key.ToLowerInvariant(), -1) is >= 0 and int column ? column : _sheet.IndexOf(key);
 
+    /// <summary>The key of the column in which an error is, if a list can do without that column; otherwise null.</summary>
+    public string? OptionalKeyAt(TableError error) => _found
+        .Where(found => found.Value >= 0 && found.Key is not ("name" or "vcpus" or "cores" or "memory" or "price" or "currency" or "per"))
+        .FirstOrDefault(found => _sheet.Rows.Any(row => row[found.Value].Error(error.Message) == error)).Key;
+
     /// <summary>One error that names every column and every unit that the list lacks; null if it lacks none.</summary>
     public TableError? Lack()
     {

@@ -25,6 +25,7 @@ public sealed class MachineFiles
     /// <summary>The errors of rows that were left out. They become errors of the list if no machine remains.</summary>
     private readonly List<string> _unread = [];
     private readonly SortedSet<MachineTrait> _excluding = [];
+    private readonly SortedSet<string> _unreadKeys = new(StringComparer.Ordinal);
     private readonly HashSet<string> _statedColumns = [];
     private MachineList _list = new("", "", [], []);
     private string? _currency;
@@ -123,6 +124,7 @@ public sealed class MachineFiles
                 throw new TableException(sheet.Error($"`{type.Name}` has other figures in an earlier list; rename or remove one"));
         }
         _excluding.UnionWith(rows.Excluding);
+        _unreadKeys.UnionWith(sheet.Notes.Unread.Take(RowErrorsMax).Select(columns.OptionalKeyAt).OfType<string>());
         return columns.Prices;
     }
 
@@ -156,7 +158,12 @@ public sealed class MachineFiles
         if (_errors.Count > 0 || _types.Count > 0)
             return;
         _errors.AddRange(_unread.Take(RowErrorsMax));
-        if (_excluding.Count > 0)
+        if (_unreadKeys.Count > 0)
+        {
+            _errors.Add($"{sources[0]}: no machine remains; correct these cells, or leave out their column with "
+                + string.Join(' ', _unreadKeys.Select(key => $"--column {key}=")));
+        }
+        else if (_excluding.Count > 0)
         {
             _errors.Add($"{sources[0]}: no machine remains, because those with bursting cores or Arm processors are used only on request; "
                 + $"add {string.Join(" or ", _excluding.Select(trait => $"--allow {ListChoices.Word(trait)}"))}");

@@ -1,3 +1,4 @@
+using System.Globalization;
 using System.Text.RegularExpressions;
 using Aurigraph.Capacity.Hardware;
 using Aurigraph.Scenarios.Tables;
@@ -59,6 +60,10 @@ internal sealed partial class MachineRows(Sheet sheet, MachineColumns columns, M
 
     [GeneratedRegex(@"\b(?:iops|disks?|drives?)\b", Phrase.Loosely, Phrase.TimeoutMs)]
     private static partial Regex Things();
+
+    [GeneratedRegex(@"^(?:standard[_ ](?:[deghlm][a-z]?|fx)|(?:e|m|ds|gs|fx|hb|hc|hx)(?=[0-9]+-[0-9]+(?:[a-z]{0,4}s\b|[a-z]*[_ ]v[0-9])))"
+        + @"[0-9]+-(?<active>[1-9][0-9]{0,2})[a-z]*(?:[_ ]|$)", Phrase.Loosely, Phrase.TimeoutMs)]
+    private static partial Regex ConstrainedSize();
 
     private MachineType? Read(Row row)
     {
@@ -140,6 +145,18 @@ internal sealed partial class MachineRows(Sheet sheet, MachineColumns columns, M
             throw sheet.Bad(row, Math.Max(column, columns.Cores), $"does not suit {Counted.Of((int)count, "vCPU")}; correct one");
         if (cores is null && !isArm)
             sheet.Notes.Add("without a number of cores, two vCPUs are taken to share one core");
+        if (ConstrainedSize().Match(row[columns.Name].Text) is { Success: true } size
+            && int.Parse(size.Groups["active"].Value, CultureInfo.InvariantCulture) is var active && active < count)
+        {
+            sheet.Note("a constrained size of Azure has only as many vCPUs as follow the hyphen in its name", row, columns.Name);
+            // Azure's tools call vCPUs cores, so a number of cores counts only if it differs from that of the vCPUs.
+            return (active, cores < count ? (int)Math.Ceiling(cores.Value * active / count) : null);
+        }
+        if (ofThreads == default && ofCores is { Threads: null, Cores: not null } && !isArm)
+        {
+            sheet.Notes.Add($"`{sheet.NameOf(columns.Cores)}` is taken to count physical cores; if the seller means hardware threads, "
+                + $"add --column {ListChoices.Quoted($"vcpus={sheet.NameOf(columns.Cores)}")}");
+        }
         return ((int)count, cores is { } stated ? (int)Math.Ceiling(stated) : null);
     }
 

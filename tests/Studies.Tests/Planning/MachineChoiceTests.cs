@@ -40,6 +40,29 @@ public sealed class MachineChoiceTests
         Assert.Single(ListText.Read(text, new ListChoices { Allowed = [trait] }).Types);
     }
 
+    [Theory]
+    [InlineData("Standard_E8-2s_v5", 2)]
+    [InlineData("E8-4ads v5", 4)]
+    [InlineData("Standard_DS13-2_v2", 2)]
+    [InlineData("Standard_E8s_v5", 8)]
+    [InlineData("d2-4", 8)]
+    public void A_constrained_size_has_the_vCPUs_after_its_hyphen(string name, int threads) =>
+        Assert.Equal(threads, Assert.Single(ListText.Read($"name,vCPUs,memory,price\n{name},8,64 GB,$90/month\n").Types).Threads);
+
+    [Fact]
+    public void Cores_without_threads_are_noted_with_the_option_that_makes_them_vCPUs() => Assert.Contains(
+        ListText.Read("NAME,CORES,MEMORY,PRICE\nown,4,16 GB,$25/month\n").Remarks,
+        remark => remark.EndsWith("add --column vcpus=CORES", StringComparison.Ordinal));
+
+    [Fact]
+    public void An_optional_column_that_spoils_every_row_can_be_left_out()
+    {
+        const string Text = "name,vcpus,memory,price,network\ncpx31,4,8 GB,$15/month,shared / x86\ncax21,4,8 GB,$7/month,shared / arm\n";
+
+        Assert.EndsWith("--column network=", ListText.Errors(Text)[^1], StringComparison.Ordinal);
+        Assert.Single(ListText.Read(Text, new ListChoices { Columns = new Dictionary<string, string> { ["network"] = "" } }).Types);
+    }
+
     [Fact]
     public void A_machine_with_shared_vCPUs_is_ordered_by_its_name_and_noted()
     {
