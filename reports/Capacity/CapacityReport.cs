@@ -1,5 +1,6 @@
 using System.Text;
 using System.Text.Json.Nodes;
+using Aurigraph.Capacity.Search;
 using Aurigraph.Capacity.Study;
 using Aurigraph.Reports.Capacity.Decision;
 using Aurigraph.Reports.Capacity.Document;
@@ -98,7 +99,7 @@ public static class CapacityReport
             yield return (Recommendation.FileName, scenario);
         if (study.Search is { } search)
         {
-            string target = $"{DesignWords.Rate(search.Scenario.Workload.PeakRate)}, {study.ServiceLevel}";
+            string target = $"{DesignWords.Rate(TracePeak.Rate(search.Scenario.Workload))}, {study.ServiceLevel}";
             yield return (OtherHardware.PageName, HtmlWriter.Page(PlanReport.Of(search, target)));
         }
     }

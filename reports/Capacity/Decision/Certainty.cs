@@ -1,4 +1,5 @@
 using Aurigraph.Capacity.Accuracy;
+using Aurigraph.Capacity.Search;
 using Aurigraph.Capacity.Study;
 using Aurigraph.Experiment;
 using Aurigraph.Reports.Capacity.Wording;
@@ -17,9 +18,13 @@ internal static class Certainty
         string software = view.Caveats.IsOfOtherSoftware ? "These figures are predictions."
             : "These figures are predictions for this project’s own node, not measurements of other software.";
         string[] sentences = [software, Error(scenario.Capacity), Margin(scenario), Assumed(scenario.Capacity.Experiment),
-            BestAssumptions.Of(view)];
+            Peak(scenario.Capacity.Experiment.Workload), BestAssumptions.Of(view)];
         return string.Join(' ', sentences.Where(sentence => sentence.Length > 0));
     }
+
+    private static string Peak(Workload load) => TracePeak.Factor(load) is > 1 and double factor
+        ? FormattableString.Invariant($"Loads are means of the trace, and were tested at its peak, which is {factor:0.##} times as high.")
+        : "";
 
     private static string Error(ScenarioCapacity scenario)
     {

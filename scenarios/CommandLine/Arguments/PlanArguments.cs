@@ -2,6 +2,7 @@ using System.CommandLine;
 using System.Globalization;
 using Aurigraph.Capacity.Hardware;
 using Aurigraph.Capacity.Planning;
+using Aurigraph.Capacity.Search;
 using Aurigraph.CommandLine.Output;
 using Aurigraph.Experiment;
 using Aurigraph.Runs;
@@ -137,6 +138,11 @@ internal sealed class PlanArguments
             return null;
         }
         Terminal.Warn((rules.Machines?.Remarks ?? rules.Prices.Remarks).Select(remark => $"note: {remark}."));
+        if (TracePeak.Factor(scenario.Experiment.Workload) is > 1 and double peak)
+        {
+            Terminal.Warn($"note: the designs carry {NumberFormat.Count(target!.Tps)} TPS without a break. That is the peak of the trace "
+                + $"if its mean is {NumberFormat.Count(target.Tps / peak)} TPS.");
+        }
         string[] words = [.. parsed.Tokens.Select(token => token.Value)];
         bool simulates = !reading.Flag(_closedForm);
         return new PlanRequest(text, target!, rules, reading.Text(_out), TimeLimit(reading), reading.Flag(_json), simulates)

@@ -84,7 +84,7 @@ public sealed class SettingsSearch(
             tried.Add(next.Id);
             if (read(next.Changes) is not { } experiment)
                 continue;
-            double first = best is null && lucky is null ? FirstShare * next.Score : toBeat;
+            double first = best is null && lucky is null ? FirstShare * next.Score / TracePeak.Factor(experiment.Workload) : toBeat;
             if (await KneeAsync(experiment, first, toBeat, next.CeilingTps, cancellation).ConfigureAwait(false) is not { } higher)
                 continue;
             (best, toBeat) = (new Winner(next, experiment, higher), Lead * higher);

@@ -34,6 +34,7 @@ internal sealed class BriefProbe(IProbeRunner runner, IReadOnlyList<Threshold> s
         double[] final = [.. series.Final.Skip(series.SamplesBefore(run.Experiment.Warmup) - 1).Select(n => (double)n)];
         double throughput = Math.Max(0, Math.Min(BacklogTrend.Of(final, series.StepSeconds).Slope, OfSlowestNode(run, series)));
         (SteadyOutcome outcome, string reason) = Judge(result, throughput);
+        throughput /= TracePeak.Factor(scenario.Workload);
         double seconds = Math.Round((final.Length - 1) * series.StepSeconds, 1);
         var probe = new Probe(rate, seed, seconds, throughput, result.Finality, outcome == SteadyOutcome.Sustained, reason)
         {

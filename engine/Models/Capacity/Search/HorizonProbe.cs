@@ -20,11 +20,13 @@ internal static class HorizonProbe
     {
         SteadyRun judged = highest;
         double planned = scenario.Workload.PeakRate;
+        // Disks fill at the mean rate of a trace, whereas the highest run is at its peak.
+        planned = Math.Min(planned, highest.Experiment.Workload.PeakRate / TracePeak.Factor(scenario.Workload));
         if (planned > 0 && planned < highest.Experiment.Workload.PeakRate)
         {
             LoadProbe probe = pace is null ? new(runner, settings.Conditions) : LoadProbe.Short(runner, settings.Conditions, pace);
             await (probe with { Sustained = run => judged = run })
-                .AskAsync(scenario, planned, settings.FirstSeed(scenario), cancellation).ConfigureAwait(false);
+                .AskAsync(TracePeak.Even(scenario), planned, settings.FirstSeed(scenario), cancellation).ConfigureAwait(false);
         }
         return Horizon.Judge(judged.Experiment, judged.Result, settings.Horizon ?? Horizon.DefaultFor(judged.Experiment));
     }

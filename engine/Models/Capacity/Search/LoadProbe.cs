@@ -101,7 +101,8 @@ public sealed record LoadProbe(IProbeRunner Runner, IReadOnlyList<Threshold> Ser
             {
                 if (verdict.Outcome == SteadyOutcome.Sustained)
                     Sustained?.Invoke(run);
-                return Answer(rate, seed, window, run.Result, verdict);
+                Probe answer = Answer(rate, seed, window, run.Result, verdict);
+                return answer with { CommittedTps = answer.CommittedTps / TracePeak.Factor(scenario.Workload) };
             }
             if (verdict.WarmupSeconds is { } start)
                 warmup = Duration.Max(warmup, Duration.Min(longest, Duration.FromSeconds(Math.Ceiling(start)) - run.Quiet));

@@ -46,7 +46,8 @@ public sealed class ScenarioSearch
     }
 
     /// <summary>The lowest ceiling. Those of nodes that only follow the log count too: every node must keep up.</summary>
-    private double Bound => _ceilings.Value is [var lowest, ..] ? lowest.Tps : double.PositiveInfinity;
+    private double Bound =>
+        _ceilings.Value is [var lowest, ..] ? lowest.Tps / TracePeak.Factor(_scenario.Workload) : double.PositiveInfinity;
 
     private Container? Misfit => _scenario.Deployment.Containers.FirstOrDefault(c => c.FixedMemory > c.Memory);
 

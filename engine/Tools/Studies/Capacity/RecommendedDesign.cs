@@ -124,7 +124,8 @@ internal sealed class RecommendedDesign : IAsyncDisposable
             Deadline = cancellation,
         };
         var probes = new SimulatedProbes(new YieldingRunner(_jobs), _tally) { Purpose = ProbePurpose.Recommendation };
-        var search = new PlanRun(scenario, new PlanTarget(scenario.Experiment.Workload.PeakRate, _settings.Conditions), rules, probes);
+        var target = new PlanTarget(TracePeak.Rate(scenario.Experiment.Workload), _settings.Conditions);
+        var search = new PlanRun(scenario, target, rules, probes);
         _tally.Recommending(isRunning: true);
         try
         {

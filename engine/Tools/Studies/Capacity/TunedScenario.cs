@@ -30,7 +30,8 @@ internal static class TunedScenario
         if (best is null)
             return null;
         double planned = scenario.Experiment.Workload.PeakRate;
-        var target = new PlanTarget(planned > 0 ? Math.Min(planned, best.SustainedTps) : best.SustainedTps, serviceLevel);
+        double mean = planned > 0 ? Math.Min(planned, best.SustainedTps) : best.SustainedTps;
+        var target = new PlanTarget(mean * TracePeak.Factor(scenario.Experiment.Workload), serviceLevel);
         ScenarioReading written = DesignFile.Read(scenario, best, target);
         return best with
         {

@@ -1,4 +1,5 @@
 using Aurigraph.Capacity.Planning;
+using Aurigraph.Capacity.Search;
 using Aurigraph.Experiment;
 using Aurigraph.Scenarios;
 
@@ -44,7 +45,7 @@ public static class TargetReading
     /// <summary>The text of the target that a scenario states: its highest load, and its limits on finality.</summary>
     public static string StatedIn(ExperimentDefinition scenario) => string.Join(", ", scenario.Thresholds
         .Where(threshold => threshold.LimitedFinality is not null).Select(threshold => threshold.Expression)
-        .Prepend(FormattableString.Invariant($"{scenario.Workload.PeakRate:0.####}/s")));
+        .Prepend(FormattableString.Invariant($"{TracePeak.Rate(scenario.Workload):0.####}/s")));
 
     private static void ReadRate(string part, List<double> rates, List<string> wrong)
     {
