@@ -15,6 +15,8 @@ internal static class CapacityCharts
         yield return ("ladder", LadderDrawing.Of(view));
         if (view.Subject is { Capacity: { Inputs.Count: > 0, Knee: not null } } subject)
             yield return ("tornado", TornadoDrawing.Of(subject));
+        if (CaseBars.Of(view) is { } cases)
+            yield return ("what-if", cases);
         yield return ("memory", MemoryComparison.Of(view));
         foreach ((int index, string curve) in CurveDrawing.Names(view).Index())
             yield return (FormattableString.Invariant($"curve-{index + 1}"), CurveDrawing.Of(view, curve));

@@ -47,6 +47,9 @@ public static class CapacityReport
     /// <param name="study">The study so far. At least one of its scenarios has a knee or an estimate.</param>
     public static string EarlyVerdict(CapacityStudy study) => Headline.FromLoads(study);
 
+    /// <summary>One row of the table of cases as a sentence, for a study that is still running.</summary>
+    public static string EarlyCase(StudyCase row) => CaseWords.Sentence(row);
+
     /// <summary>Checks before a study that its report can be written. Creates the parent of the folder and leaves no other
     /// traces.</summary>
     /// <exception cref="ReportFolderException">The report cannot be written. The message names the folder and the remedy.</exception>
@@ -90,11 +93,13 @@ public static class CapacityReport
         }, Marker);
     }
 
-    /// <summary>The scenarios with the best settings, and the design on other hardware with its page.</summary>
+    /// <summary>The scenarios with the best settings, those of the cases, and the design on other hardware with its page.</summary>
     private static IEnumerable<(string Name, string Content)> Designs(CapacityStudy study)
     {
         foreach (ScenarioCapacity tuned in study.Scenarios.Where(s => s.Tuned?.ScenarioText is not null))
             yield return (SettingsWords.FileOf(tuned.Name), tuned.Tuned!.ScenarioText!);
+        foreach (CaseFile file in study.Cases.SelectMany(row => row.Files))
+            yield return (file.Name, file.Text);
         if (study.SearchedScenario is { } scenario)
             yield return (Recommendation.FileName, scenario);
         if (study.Search is { } search)

@@ -21,6 +21,8 @@ internal static class CapacitySummary
         yield return Said(ConfirmationWords.Of(view));
         if (view.Scenarios.Count > 0)
             yield return DecisionTables.Brief(view);
+        string subject = view.Scenarios.Count > 1 ? $"{view.Subject?.Label} with " : "";
+        yield return Said(view.Study.Cases.Where(row => row.IsAsked).Select(row => new Fact("what if", subject + CaseWords.Sentence(row))));
         yield return Said(view.Study.Unfinished.Select(s => new Fact("unfinished", Estimate(s))));
         yield return Said(view.Scenarios.Where(s => s.Capacity.Horizon is { Holds: false } || view.Study.RequiresHorizon)
             .Select(s => new Fact("horizon", $"{s.Label} {s.Capacity.Horizon?.Sentence ?? "sustains no load"}")));

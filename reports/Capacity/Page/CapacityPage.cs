@@ -79,7 +79,13 @@ internal static class CapacityPage
         if (view.Study.Contrast is { } contrast)
             pair.Add(DecisionTables.Contrast(contrast));
         if (view is { Study.Cases.Count: > 0, Subject: { } subject })
-            pair.Add(DecisionTables.Cases(view, subject));
+        {
+            ReportTable cases = DecisionTables.Cases(view, subject);
+            if (CaseBars.Of(view) is { } chart)
+                yield return new Section(Figure.Of(chart) with { Picture = "charts/what-if.png" }, new Box(cases)) { Css = "columns" };
+            else
+                pair.Add(cases);
+        }
         if (pair.Count > 0)
             yield return new Section(pair.Select(table => new Box(table))) { Css = "columns" };
         foreach (ReportTable table in new[] { DecisionTables.Settings(view), DecisionTables.Endurance(view) }.Where(t => t.Rows.Count > 0))

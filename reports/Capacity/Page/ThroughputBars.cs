@@ -9,10 +9,12 @@ namespace Aurigraph.Reports.Capacity.Page;
 /// because these can be a hundred times apart.</summary>
 internal static class ThroughputBars
 {
+    /// <summary>In pixels.</summary>
+    public const int BarHeight = 14;
+
     private const int Width = 368;
     private const int Left = 78;
     private const int Right = Width - 52;
-    private const int BarHeight = 14;
     private const int RowsApart = 12;
 
     /// <summary>Returns the chart.</summary>
@@ -27,7 +29,7 @@ internal static class ThroughputBars
         Legend legend = LegendOf(hasBest, rows.Any(s => s.Need > 0), rows.Any(s => LiveTps(s) > 0));
         int top = legend.Height + 8, rowHeight = (2 * BarHeight) + RowsApart, bottom = top + (rows.Count * rowHeight);
         var canvas = new SvgCanvas("figures", Width, bottom + 22, "Throughput: " + string.Join("; ", rows.Select(Described)));
-        ChartFrame frame = new(canvas, AxisOf(rows)) { Left = Left, Top = top, Right = Right, Bottom = bottom };
+        ChartFrame frame = new(canvas, AxisOf(rows.SelectMany(Loads))) { Left = Left, Top = top, Right = Right, Bottom = bottom };
         legend.Draw(canvas, 0, 0);
         frame.DrawAxes();
         foreach ((int index, ScenarioView scenario) in rows.Index())
@@ -47,7 +49,11 @@ internal static class ThroughputBars
         $"{scenario.Label} {LoadWords.About(StudyView.Sustained(scenario.Capacity))} TPS as written"
         + (scenario.Capacity.Tuned is { } best ? $", {NumberFormat.Count(best.SustainedTps)} at best" : "");
 
-    private static Legend LegendOf(bool hasBest, bool hasNeed, bool hasLive)
+    private static double[] Loads(ScenarioView scenario) =>
+        [StudyView.Sustained(scenario.Capacity), scenario.Capacity.Tuned?.SustainedTps ?? 0, scenario.Need, LiveTps(scenario)];
+
+    /// <summary>The legend of the marks that a chart has.</summary>
+    public static Legend LegendOf(bool hasBest, bool hasNeed, bool hasLive)
     {
         List<Legend.Entry> entries = [Legend.Swatch("f2", "as written")];
         if (hasBest)
@@ -60,10 +66,9 @@ internal static class ThroughputBars
     }
 
     /// <summary>Begins a power of ten below the smallest load, so that every bar can be seen.</summary>
-    private static Axis AxisOf(IReadOnlyList<ScenarioView> rows)
+    public static Axis AxisOf(IEnumerable<double> figures)
     {
-        double[] loads = [.. rows.SelectMany(s => new[] { StudyView.Sustained(s.Capacity), s.Capacity.Tuned?.SustainedTps ?? 0, s.Need })
-            .Concat(rows.Select(LiveTps)).Where(tps => tps > 0 && double.IsFinite(tps)).DefaultIfEmpty(1_000)];
+        double[] loads = [.. figures.Where(tps => tps > 0 && double.IsFinite(tps)).DefaultIfEmpty(1_000)];
         return Axis.InPowersOfTen(loads.Min() / 2, loads.Max()) with { Label = NumberFormat.Short };
     }
 
@@ -93,7 +98,7 @@ internal static class ThroughputBars
     }
 
     /// <summary>The label follows the bar, unless the bar has room for it or the line of the planned load is in the way.</summary>
-    private static void Bar(ChartFrame frame, string css, double tps, double top, double need)
+    public static void Bar(ChartFrame frame, string css, double tps, double top, double need)
     {
         string label = tps <= 0 ? "none" : css == "best" ? NumberFormat.Count(tps) : LoadWords.About(tps);
         double end = tps > 0 ? frame.X(tps) : frame.Left, width = SvgCanvas.TextWidth(label);

@@ -53,17 +53,27 @@ internal static class DecisionTables
     }
 
     /// <summary>What the subject would sustain with other choices.</summary>
-    public static ReportTable Cases(StudyView view, ScenarioView subject) => new("cases", $"{subject.Label} if your workload is different",
-        "Sustained TPS. The first row is simulated, and the others are calculated from it",
-        [new("Case", ColumnKind.Head), new("As written", ColumnKind.Strong), new("With the best settings", ColumnKind.Strong)],
-        [
-            ["As stated", Written(subject), Best(subject)],
-            .. view.Study.Cases.Select(c => new[] { CapacityWords.Capital(c.Change), Load(c.Tps), Load(c.BestTps) }),
-        ])
+    public static ReportTable Cases(StudyView view, ScenarioView subject)
     {
-        Note = subject.Capacity.Tuned is null ? ""
-            : "The best settings are those for the stated workload; other cases may have better ones.",
-    };
+        IReadOnlyList<StudyCase> cases = view.Study.Cases;
+        IEnumerable<string> notes =
+        [
+            .. cases.Where(row => row.Remark.Length > 0).Select(CaseWords.Sentence),
+            subject.Capacity.Tuned is null ? "" : "The best settings are those for the stated case; other cases may have better ones.",
+            cases.Any(row => row.Files.Count > 0) ? "The simulated changes are beside this report, as what-if-1.yaml and so on." : "",
+            "To simulate a case of your own, add an option such as --what-if disk=nvme,clients=http to the command.",
+        ];
+        return new("cases", $"{subject.Label} if your workload or hardware is different",
+            "Sustained TPS. A figure with “at most” is only calculated, and a simulation often finds less",
+            [new("Case", ColumnKind.Head), new("As written", ColumnKind.Strong), new("With the best settings", ColumnKind.Strong)],
+            [
+                ["As stated", Written(subject), Best(subject)],
+                .. cases.Select(row => new[] { CaseWords.Label(row), CaseWords.Written(row), CaseWords.Best(row) }),
+            ])
+        {
+            Note = string.Join(' ', notes.Where(note => note.Length > 0)),
+        };
+    }
 
     /// <summary>The best settings of each scenario that has some.</summary>
     public static ReportTable Settings(StudyView view) => new("settings", "The best that the same hardware can do",
@@ -134,13 +144,6 @@ internal static class DecisionTables
 
     private static string Best(ScenarioView scenario) =>
         scenario.Capacity.Tuned is { } best ? NumberFormat.Count(best.SustainedTps) : NumberFormat.Nothing;
-
-    private static string Load(double? tps) => tps switch
-    {
-        null => NumberFormat.Nothing,
-        > 0 => LoadWords.About(tps.Value),
-        _ => "does not fit",
-    };
 
     private static string Size(double? bytes) => bytes > 0 ? NumberFormat.DiskSize(bytes.Value) : NumberFormat.Nothing;
 }

@@ -3,6 +3,8 @@ using System.CommandLine.Parsing;
 using Aurigraph.Capacity.Search;
 using Aurigraph.Experiment;
 using Aurigraph.Scenarios;
+using Aurigraph.Studies.Capacity.Questions;
+using Aurigraph.Units;
 
 namespace Aurigraph.CommandLine.Arguments;
 
@@ -10,6 +12,7 @@ namespace Aurigraph.CommandLine.Arguments;
 internal sealed class CapacityArguments
 {
     private const int DefaultSeeds = 5;
+    private const int QuestionsMax = 50;
 
     private readonly Option<string> _slo = new("--slo")
     {
@@ -27,6 +30,18 @@ internal sealed class CapacityArguments
         AllowMultipleArgumentsPerToken = false,
     };
 
+    private readonly Option<string[]> _whatIf = new("--what-if")
+    {
+        Description = "Also simulates the scenario with a change, such as disk=nvme, clients=http, signatures=ml-dsa-87, or any scenario " +
+            "key. Join changes with commas to make them together. Can be repeated; each question gets a row and a scenario file.",
+        HelpName = "WORD=VALUE",
+    };
+    private readonly Option<string[]> _fix = new("--fix")
+    {
+        Description = "A scenario key that the searches for better settings and other hardware must not change, for example " +
+            "storage.state. Can be repeated.",
+        HelpName = "KEY",
+    };
     private readonly Option<string> _seeds = new("--seeds")
     {
         Description = $"Searches for the highest load with this many seeds, from 1 to {CapacitySettings.SeedsMax}, and simulates the " +
@@ -83,7 +98,7 @@ internal sealed class CapacityArguments
 
     /// <summary>All options, in the order of the help.</summary>
     public IEnumerable<Option> All =>
-        [_slo, _require, _seeds, _thorough, _curves, _noPlan, _live, _details, _output, _measured, _json, _junit];
+        [_slo, _require, _whatIf, _fix, _seeds, _thorough, _curves, _noPlan, _live, _details, _output, _measured, _json, _junit];
 
     /// <summary>Reads the options.</summary>
     /// <param name="command">The parsed command line.</param>
@@ -92,7 +107,14 @@ internal sealed class CapacityArguments
     public IReadOnlyList<string> Read(CommandResult command, out CapacitySettings settings)
     {
         var reading = new ArgumentReading(command);
-        reading.RefuseRepetition(All.Where(o => o != _require));
+        reading.RefuseRepetition(All.Where(o => o is not Option<string[]>));
+        Question[] questions = Questions(command);
+        IEnumerable<string> ofQuestions = from question in questions
+                                          let error = question.Error
+                                          where error is not null
+                                          select $"--what-if {question.Text}: {error}{(error.EndsWith('?') ? "" : ".")}";
+        if (questions.Length > QuestionsMax)
+            ofQuestions = [$"--what-if: at most {Counted.Of(QuestionsMax, "question")} are allowed; use `sweep` for more."];
         foreach (string text in command.GetValue(_require) ?? [])
         {
             if (ThresholdReader.ReadOfStudy(text, out _) is { } error)
@@ -102,6 +124,7 @@ internal sealed class CapacityArguments
         int seeds = reading.Count(_seeds, CapacitySettings.SeedsMax, DefaultSeeds);
         settings = new CapacitySettings(conditions, seeds)
         {
+            Fixed = [.. Texts(command, _fix).SelectMany(keys => keys.Split(',', StringSplitOptions.TrimEntries))],
             WithCurves = reading.Flag(_curves),
             PlansHardware = !reading.Flag(_noPlan),
             IsThorough = reading.Flag(_thorough),
@@ -109,8 +132,11 @@ internal sealed class CapacityArguments
         };
         if (string.IsNullOrWhiteSpace(reading.Text(_measured) ?? "results"))
             reading.Add(_measured, "the name of a result was expected and an empty one was given");
-        return reading.Errors;
+        return [.. reading.Errors, .. ofQuestions];
     }
+
+    /// <summary>The different questions, in the order in which they were asked.</summary>
+    public Question[] Questions(CommandResult command) => [.. Texts(command, _whatIf).Distinct().Select(text => new Question(text))];
 
     /// <summary>The service level as the user wrote it; null if there is none.</summary>
     public string? ServiceLevel(ParseResult parsed) => parsed.GetValue(_slo)?.Trim();
@@ -124,6 +150,9 @@ internal sealed class CapacityArguments
         HasDetails = parsed.GetValue(_details),
         IsLive = parsed.GetValue(_live),
     };
+
+    private static IEnumerable<string> Texts(CommandResult command, Option option) =>
+        (command.GetResult(option)?.Tokens ?? []).Select(token => token.Value.Trim());
 
     private IReadOnlyList<Threshold> Conditions(ArgumentReading reading)
     {

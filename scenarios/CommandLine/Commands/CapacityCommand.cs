@@ -57,11 +57,15 @@ internal static class CapacityCommand
             arguments.Read(parsed.CommandResult, out CapacitySettings settings);
             var order = new StudyRequest(CommonArguments.Distinct(parsed.GetValue(files)!),
                 CommonArguments.Overrides(parsed.GetValue(set), parsed.GetValue(seed)),
-                settings with { Horizon = horizon.Read(parsed) }, arguments.ServiceLevel(parsed));
+                settings with { Horizon = horizon.Read(parsed) }, arguments.ServiceLevel(parsed))
+            {
+                Questions = arguments.Questions(parsed.CommandResult),
+            };
             CapacityOutput wanted = arguments.Wanted(parsed);
             JobPlace place = jobs.Read(parsed, Path.GetDirectoryName(Path.TrimEndingDirectorySeparator(wanted.Folder)) ?? "");
             return StudyLoading.Load(order) is { } scenarios
-                && place.WithinMemory(scenarios.Max(s => SimulationMemory.Peak(s.Experiment)), parsed.GetValue(force)) is { } fitting
+                && place.WithinMemory(StudyLoading.Designs(order, scenarios).Max(e => SimulationMemory.Peak(e)),
+                    parsed.GetValue(force)) is { } fitting
                 ? Run(order, scenarios, fitting, wanted, history.Recorder(parsed)) : ExitCode.Usage;
         });
         return command;

@@ -1,6 +1,9 @@
 using Aurigraph.CommandLine.Output;
+using Aurigraph.Experiment;
 using Aurigraph.Runs;
 using Aurigraph.Studies.Capacity;
+using Aurigraph.Studies.Capacity.Questions;
+using Aurigraph.Studies.Planning;
 
 namespace Aurigraph.CommandLine.Execution;
 
@@ -21,6 +24,26 @@ internal static class StudyLoading
                 "and a report identifies scenarios by name. Change `name` in one of them.");
             return null;
         }
-        return loaded;
+        string[] errors = [.. loaded.SelectMany(scenario => FixedKeyReading.Errors(order.Settings.Fixed, scenario)).Distinct()];
+        Terminal.Warn(errors.Select(error => $"aurigraph-sim: {error}{(error.EndsWith('?') ? "" : ".")}"));
+        return errors.Length == 0 ? loaded : null;
+    }
+
+    /// <summary>The scenarios, and what the questions make of them. Warns of a question that makes one invalid, because its row would
+    /// say so only minutes later.</summary>
+    public static IReadOnlyList<ExperimentDefinition> Designs(StudyRequest order, IReadOnlyList<LoadedScenario> scenarios)
+    {
+        List<ExperimentDefinition> designs = [.. scenarios.Select(scenario => scenario.Experiment)];
+        foreach (LoadedScenario scenario in scenarios)
+        {
+            foreach (Question question in order.Questions)
+            {
+                if (question.Of(scenario, out string problem) is { } variant)
+                    designs.Add(variant.Experiment);
+                else
+                    Terminal.Warn($"warning: --what-if {question.Text} cannot be applied to {scenario.File}: {problem}");
+            }
+        }
+        return designs;
     }
 }

@@ -59,6 +59,15 @@ public sealed class BestSettingsTests
     }
 
     [Fact]
+    public void A_fixed_key_keeps_its_value_while_others_change()
+    {
+        string[] changed = [.. Peaks(Load(), "deployment.containers[0].nodes").SelectMany(peak => peak.Changes).Select(c => c.Path)];
+
+        Assert.DoesNotContain("deployment.containers[0].nodes", changed);
+        Assert.Contains("storage.state", changed);
+    }
+
+    [Fact]
     public void Ordered_nonces_keep_their_checkpoints() => Assert.DoesNotContain(
         Peaks(Load("storage.state=memory", "storage.checkpointInterval=5s", "storage.nonces=ordered")).SelectMany(peak => peak.Changes),
         change => change.Path.StartsWith("storage.", StringComparison.Ordinal));
@@ -95,8 +104,8 @@ public sealed class BestSettingsTests
         Assert.Null(study.Search);
     }
 
-    private static IReadOnlyList<SettingsCandidate> Peaks(LoadedScenario scenario) => new SettingsSpace(
-        new Design(scenario.Experiment, scenario.Reading.ContainerGroups), Settings.Conditions, CancellationToken.None).Peaks();
+    private static IReadOnlyList<SettingsCandidate> Peaks(LoadedScenario scenario, params string[] fixedKeys) => new SettingsSpace(
+        new Design(scenario.Experiment, scenario.Reading.ContainerGroups), Settings.Conditions, fixedKeys, CancellationToken.None).Peaks();
 
     private static LoadedScenario Load(params string[] overrides)
     {

@@ -1,7 +1,6 @@
 using Aurigraph.Capacity.Search;
 using Aurigraph.Capacity.Study;
 using Aurigraph.Experiment;
-using Aurigraph.Units;
 
 namespace Aurigraph.Capacity.Planning;
 
@@ -19,19 +18,18 @@ public sealed class SettingsSearch(
     private const double GainMin = 1.08;
 
     /// <summary>A challenger must beat the best candidate by this factor.</summary>
-    private const double Lead = 1.07;
+    private const double Lead = SettingsJudge.Step;
 
     /// <summary>A knee is seldom above this share of its ceiling.</summary>
     private const double CeilingShare = 0.97;
 
-    /// <summary>A finer search would gain less than seeds differ.</summary>
-    private const double Resolution = 1.05;
-
     private const double FirstShare = 0.9;
     private const int CandidatesMax = 10;
-    private const int ConfirmationsMax = 6;
-    private const double StepDown = 0.97;
-    private const long ConfirmationWindows = 2;
+
+    private readonly SettingsJudge _judge = new(runner, serviceLevel);
+
+    /// <summary>Keys that keep their values; see <see cref="PlanRules.Fixed"/>.</summary>
+    public IReadOnlyList<string> Fixed { get; init; } = [];
 
     /// <summary>Runs the search.</summary>
     /// <param name="scenario">The scenario.</param>
@@ -43,7 +41,7 @@ public sealed class SettingsSearch(
     public async Task<BestSettings?> FindAsync(
         ExperimentDefinition scenario, IReadOnlyList<int> groups, double knee, CancellationToken cancellation)
     {
-        var space = new SettingsSpace(new Design(scenario, groups), serviceLevel, cancellation);
+        var space = new SettingsSpace(new Design(scenario, groups), serviceLevel, Fixed, cancellation);
         IReadOnlyList<SettingsCandidate> peaks = await Task.Run(space.Peaks, cancellation).ConfigureAwait(false);
         peaks = [.. peaks.OrderByDescending(peak => peak.Score)];
         if (await ContestAsync(space, peaks, lucky: null, GainMin * knee, cancellation).ConfigureAwait(false) is not { } winner)
@@ -85,7 +83,7 @@ public sealed class SettingsSearch(
             if (read(next.Changes) is not { } experiment)
                 continue;
             double first = best is null && lucky is null ? FirstShare * next.Score / TracePeak.Factor(experiment.Workload) : toBeat;
-            if (await KneeAsync(experiment, first, toBeat, next.CeilingTps, cancellation).ConfigureAwait(false) is not { } higher)
+            if (await _judge.KneeAsync(experiment, first, toBeat, next.CeilingTps, cancellation).ConfigureAwait(false) is not { } higher)
                 continue;
             (best, toBeat) = (new Winner(next, experiment, higher), Lead * higher);
             waiting = Challengers(space, peaks, next);
@@ -93,45 +91,8 @@ public sealed class SettingsSearch(
         return best;
     }
 
-    /// <summary>A round load that is at most 2.5 % lower.</summary>
-    private static double RoundedDown(double tps)
-    {
-        double power = Math.Pow(10, Math.Floor(Math.Log10(tps)));
-        double step = power * (tps / power) switch { < 2 => 0.02, < 4 => 0.05, _ => 0.1 };
-        return SteadyLoad.Rounded(Math.Floor((tps / step) + 1e-9) * step);
-    }
-
-    /// <summary>The knee of a candidate; null if it is below the lowest load of interest.</summary>
-    private async Task<double?> KneeAsync(
-        ExperimentDefinition candidate, double first, double lowest, double ceiling, CancellationToken cancellation)
-    {
-        var search = new KneeSearch(ProbeFor(candidate, ceiling, windows: 1), new ProbeLog());
-        KneeBracket bracket = await search.FindAsync(candidate, candidate.Seed, first, Lead, Resolution,
-            Math.Max(lowest, ceiling / 100), 2 * ceiling, cancellation).ConfigureAwait(false);
-        return bracket.Sustained;
-    }
-
-    /// <summary>The knee is the best of many runs with one seed, so it may owe something to luck.</summary>
-    private async Task<Probe?> ConfirmAsync(Winner best, CancellationToken cancellation)
-    {
-        (_, ExperimentDefinition winner, double knee) = best;
-        LoadProbe probe = ProbeFor(winner, knee, ConfirmationWindows);
-        double rate = RoundedDown(knee);
-        for (int attempt = 0; attempt < ConfirmationsMax; attempt++)
-        {
-            Probe answer = await probe.AskAsync(winner, rate, unchecked(winner.Seed + 1), cancellation).ConfigureAwait(false);
-            if (answer.IsSustained)
-                return answer;
-            rate = RoundedDown(rate * Math.Pow(StepDown, Math.Max(1, attempt)));
-        }
-        return null;
-    }
-
-    private LoadProbe ProbeFor(ExperimentDefinition candidate, double tps, long windows)
-    {
-        Duration window = DesignTrial.FirstWindow(candidate, tps) * windows;
-        return LoadProbe.Covering(runner, serviceLevel, window);
-    }
+    private Task<Probe?> ConfirmAsync(Winner winner, CancellationToken cancellation) =>
+        _judge.ConfirmAsync(winner.Experiment, winner.Knee, cancellation);
 
     /// <summary>A candidate with its scenario, and the knee that it has with the scenario's seed.</summary>
     private sealed record Winner(SettingsCandidate Candidate, ExperimentDefinition Experiment, double Knee);

@@ -23,9 +23,9 @@ internal sealed class SettingsSpace
     private readonly Func<Design, Design>[][] _axes;
     private readonly Dictionary<string, SettingsCandidate?> _judged = new(StringComparer.Ordinal);
 
-    /// <summary>Creates the space around a scenario, without fixed keys.</summary>
-    public SettingsSpace(Design now, IReadOnlyList<Threshold> serviceLevel, CancellationToken cancellation)
-        : this(new DesignSpace(now, new PlanTarget(1, serviceLevel), new PlanRules { Deadline = cancellation }))
+    /// <summary>Creates the space around a scenario.</summary>
+    public SettingsSpace(Design now, IReadOnlyList<Threshold> serviceLevel, IReadOnlyList<string> fixedKeys, CancellationToken cancellation)
+        : this(new DesignSpace(now, new PlanTarget(1, serviceLevel), new PlanRules { Fixed = fixedKeys, Deadline = cancellation }))
     {
     }
 

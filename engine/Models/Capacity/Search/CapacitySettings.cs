@@ -25,6 +25,10 @@ public sealed record CapacitySettings(IReadOnlyList<Threshold> Conditions, int S
     /// <summary>Whether to search for other hardware if no scenario sustains the planned load.</summary>
     public bool PlansHardware { get; init; } = true;
 
+    /// <summary>Keys that keep their values in the best settings and on other hardware; see
+    /// <see cref="Planning.PlanRules.Fixed"/>.</summary>
+    public IReadOnlyList<string> Fixed { get; init; } = [];
+
     /// <summary>How long a load must hold; null to look <see cref="Horizons.Horizon.DefaultFor"/> ahead and only warn.</summary>
     public Duration? Horizon { get; init; }
 

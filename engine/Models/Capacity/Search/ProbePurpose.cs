@@ -38,4 +38,7 @@ public enum ProbePurpose
 
     /// <summary>The single differences between two scenarios.</summary>
     Contrast,
+
+    /// <summary>The rows of the table of cases.</summary>
+    Cases,
 }

@@ -55,6 +55,8 @@ public sealed class ScenarioSearch
 
     private double Lowest => SteadyLoad.Rounded(Math.Min(Guess / 2, Math.Max(IdleRateMin, Math.Min(Guess * IdleShare, IdleRateMax))));
 
+    private string NoLoad => Text($"no load above {Lowest:0} transactions per second was sustained");
+
     /// <summary>Tests the lowest load, at which the system is almost idle. It runs only once, even if called repeatedly.</summary>
     /// <returns>Null when the scenario has no load to test; <see cref="FindAsync"/> reports the reason.</returns>
     public async Task<Probe?> IdleAsync(CancellationToken cancellation) =>
@@ -65,6 +67,30 @@ public sealed class ScenarioSearch
     /// <exception cref="CapacityException">The clients wait for answers, or even the lowest load fails for a reason other than the service
     /// level.</exception>
     public async Task<ScenarioCapacity> FindAsync(CancellationToken cancellation)
+    {
+        if (await HopelessAsync(cancellation).ConfigureAwait(false) is { } hopeless)
+            return hopeless;
+        ShortRuns? pace = await PaceAsync(cancellation).ConfigureAwait(false);
+        FirstKnee first = await FirstAsync(pace, cancellation).ConfigureAwait(false);
+        Estimate(first.Bracket.Sustained ?? 0);
+        return await FromFirstAsync(first, pace, cancellation).ConfigureAwait(false) with { FallbackReason = first.FallbackReason };
+    }
+
+    /// <summary>Finds the same knee as <see cref="FindAsync"/>, but nothing around it.</summary>
+    /// <returns>Transactions per second; 0 if the scenario does not fit its memory, and null if it sustains no load for another reason.
+    /// The remark is empty if there is a knee.</returns>
+    /// <exception cref="CapacityException">As in <see cref="FindAsync"/>.</exception>
+    public async Task<(double? Tps, string Remark)> KneeAsync(CancellationToken cancellation)
+    {
+        if (await HopelessAsync(cancellation).ConfigureAwait(false) is { } hopeless)
+            return (hopeless.Outcome == CapacityOutcome.DoesNotFit ? 0 : null, hopeless.Remark);
+        ShortRuns? pace = await PaceAsync(cancellation).ConfigureAwait(false);
+        KneeBracket knee = (await FirstAsync(pace, cancellation).ConfigureAwait(false)).Bracket;
+        return (knee.Sustained, knee.Sustained is null ? NoLoad : knee.Refused is null ? "no higher load was tried" : "");
+    }
+
+    /// <summary>The result for a scenario that sustains no load at all; null for any other.</summary>
+    private async Task<ScenarioCapacity?> HopelessAsync(CancellationToken cancellation)
     {
         if (_scenario.Workload.Closed is not null)
             throw new CapacityException(_scenario.Name,
@@ -77,16 +103,14 @@ public sealed class ScenarioSearch
         if (Bound == 0)
             return Without(CapacityOutcome.DoesNotFit, _ceilings.Value[0].Formula);
         Probe idle = (await IdleAsync(cancellation).ConfigureAwait(false))!;
-        if (!idle.IsSustained)
-        {
-            Estimate(0);
-            return WithoutKnee(idle) with { FallbackReason = _settings.IsThorough ? null : "it did not sustain even a nearly idle load" };
-        }
-        ShortRuns? pace = _settings.IsThorough ? null : ShortRuns.Of(_scenario, idle.Finality.P95 ?? 0);
-        FirstKnee first = await FirstAsync(pace, cancellation).ConfigureAwait(false);
-        Estimate(first.Bracket.Sustained ?? 0);
-        return await FromFirstAsync(first, pace, cancellation).ConfigureAwait(false) with { FallbackReason = first.FallbackReason };
+        if (idle.IsSustained)
+            return null;
+        Estimate(0);
+        return WithoutKnee(idle) with { FallbackReason = _settings.IsThorough ? null : "it did not sustain even a nearly idle load" };
     }
+
+    private async Task<ShortRuns?> PaceAsync(CancellationToken cancellation) =>
+        _settings.IsThorough ? null : ShortRuns.Of(_scenario, (await IdleAsync(cancellation).ConfigureAwait(false))!.Finality.P95 ?? 0);
 
     /// <summary>Finds the knee with the first seed; the first part of <see cref="FindAsync"/>.</summary>
     /// <param name="pace">How short runs can be; null to bisect.</param>
@@ -115,7 +139,7 @@ public sealed class ScenarioSearch
     private async Task<ScenarioCapacity> FromFirstAsync(FirstKnee first, ShortRuns? pace, CancellationToken cancellation)
     {
         if (first.Bracket.Sustained is not { } knee)
-            return Without(CapacityOutcome.NotSteady, Text($"no load above {Lowest:0} transactions per second was sustained"));
+            return Without(CapacityOutcome.NotSteady, NoLoad);
         bool isBriefRight = first.Brief <= knee * BriefErrorMax && knee <= first.Brief * BriefErrorMax;
         ShortRuns? trusted = isBriefRight ? pace : null;
         Task<HorizonVerdict> horizon =

@@ -108,11 +108,11 @@ internal sealed class ProbeCounter : IDisposable
         }
     }
 
-    /// <summary>Shows the verdict that the knees alone allow, in a line that stays.</summary>
-    public void Announce(string verdict)
+    /// <summary>Shows a finding, such as the verdict that the knees alone allow, in a line that stays.</summary>
+    public void Announce(string topic, string finding)
     {
         lock (_lock)
-            _task?.Announce("verdict", verdict, [new("text", $"\"{verdict.Replace('"', '\'')}\"")]);
+            _task?.Announce(topic, finding, [new("text", $"\"{finding.Replace('"', '\'')}\"")]);
     }
 
     /// <summary>Reports that a probe begins.</summary>

@@ -73,23 +73,27 @@ internal sealed class RecommendedDesign : IAsyncDisposable
 
     /// <summary>Completes a scenario for an order. Without a retention, the price would be that of an archive which nobody asked for. A
     /// scenario without a public protocol describes no network that has clients, so it gets the clients and nonces of a new one.</summary>
-    private static LoadedScenario ForOrder(LoadedScenario scenario)
+    private LoadedScenario ForOrder(LoadedScenario scenario)
     {
         ExperimentDefinition stated = scenario.Experiment;
         string[] archive = stated.Storage.Retention is null && stated.Deployment.Containers.Any(DiskFootprint.Archives)
             ? ["storage.retention=1d"] : [];
         string[] clients = stated is { Workload.Protocol: ClientProtocol.Driver, Costs: { Node.IsStated: true, Software: null } }
             ? NewNetwork : [];
-        return DesignFile.Changed(scenario, [.. archive, .. clients]) ?? DesignFile.Changed(scenario, archive) ?? scenario;
+        return Changed(scenario, [.. archive, .. clients]) ?? Changed(scenario, archive) ?? scenario;
     }
+
+    /// <summary>The scenario with those of some overrides whose keys the user has not fixed; null if that is not valid.</summary>
+    private LoadedScenario? Changed(LoadedScenario scenario, string[] overrides) => DesignFile.Changed(scenario,
+        overrides.Where(setting => !_settings.Fixed.Any(key => PlanRules.Covers(key, setting.Split('=')[0]))).ToList());
 
     /// <summary>The table of the four options describes the old servers of their owners, and no machine on the list is one of those. A
     /// table that the user has set on the command line or scaled stays.</summary>
-    private static LoadedScenario OnListedCores(LoadedScenario scenario)
+    private LoadedScenario OnListedCores(LoadedScenario scenario)
     {
         bool isOfOwners = scenario.Experiment is { Costs.Name: "skylake-2ghz-ssd", Machine: { CoreSpeed: 1, CryptoSpeed: 1 } }
             && !scenario.Overrides.Any(change => change.StartsWith("costs", StringComparison.Ordinal));
-        return (isOfOwners ? DesignFile.Changed(scenario, ["costs=unknown-disk"]) : null) ?? scenario;
+        return (isOfOwners ? Changed(scenario, ["costs=unknown-disk"]) : null) ?? scenario;
     }
 
     /// <summary>A run keeps its slot to its end. So unless a slot is spare, the search lets the first knees go first.</summary>
@@ -118,7 +122,7 @@ internal sealed class RecommendedDesign : IAsyncDisposable
         {
             Survive = LossUnit.Host,
             Machines = MachineFiles.OfCatalog(),
-            Fixed = ["deployment.containers[*].follow"],
+            Fixed = ["deployment.containers[*].follow", .. _settings.Fixed],
             Kept = Enum.GetValues<Safeguard>(),
             Horizon = _settings.Horizon,
             Deadline = cancellation,

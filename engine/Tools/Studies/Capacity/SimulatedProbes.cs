@@ -22,6 +22,9 @@ internal sealed class SimulatedProbes(IJobRunner runner, ProbeCounter? tally) : 
     /// <summary>What the effort of its probes is counted as.</summary>
     public ProbePurpose Purpose { get; init; } = ProbePurpose.Knee;
 
+    /// <summary>A case runs the search of a scenario, but neither its knee nor its effort is that scenario's.</summary>
+    private bool IsForCase => Purpose == ProbePurpose.Cases;
+
     private YieldingRunner Yielding { get; init; } = new(runner);
 
     private ConcurrentDictionary<string, SearchStage> Stages { get; init; } = new(StringComparer.Ordinal);
@@ -36,7 +39,7 @@ internal sealed class SimulatedProbes(IJobRunner runner, ProbeCounter? tally) : 
 
     /// <inheritdoc/>
     public IProbeRunner For(ProbePurpose purpose) =>
-        new SimulatedProbes(runner, tally) { Purpose = purpose, Yielding = Yielding, Stages = Stages };
+        IsForCase ? this : new SimulatedProbes(runner, tally) { Purpose = purpose, Yielding = Yielding, Stages = Stages };
 
     /// <inheritdoc/>
     public void Entered(string scenario, SearchStage stage)
@@ -46,7 +49,11 @@ internal sealed class SimulatedProbes(IJobRunner runner, ProbeCounter? tally) : 
     }
 
     /// <inheritdoc/>
-    public void Estimated(EarlyKnee estimate) => tally?.Estimated(estimate);
+    public void Estimated(EarlyKnee estimate)
+    {
+        if (!IsForCase)
+            tally?.Estimated(estimate);
+    }
 
     private async Task<RunResult> RunAsync(SimulationJob job, CancellationToken cancellation)
     {

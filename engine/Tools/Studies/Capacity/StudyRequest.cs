@@ -1,4 +1,5 @@
 using Aurigraph.Capacity.Search;
+using Aurigraph.Studies.Capacity.Questions;
 using Aurigraph.Units;
 
 namespace Aurigraph.Studies.Capacity;
@@ -11,6 +12,9 @@ namespace Aurigraph.Studies.Capacity;
 public sealed record StudyRequest(IReadOnlyList<string> Files, IReadOnlyList<string> Overrides, CapacitySettings Settings,
     string? ServiceLevel)
 {
+    /// <summary>Questions about the subject of the study; none has an error.</summary>
+    public IReadOnlyList<Question> Questions { get; init; } = [];
+
     /// <summary>The command that repeats the study. It names the seeds only if the user did, because that changes the search.</summary>
     internal string ReplayCommand
     {
@@ -20,6 +24,8 @@ public sealed record StudyRequest(IReadOnlyList<string> Files, IReadOnlyList<str
             if (ServiceLevel is not null && ServiceLevel != DefaultServiceLevel.Standard.Text)
                 words.Add($"--slo \"{ServiceLevel}\"");
             words.AddRange(Overrides.Select(o => $"--set \"{o}\""));
+            words.AddRange(Questions.Select(question => $"--what-if {Runs.ReplayCommand.Word(question.Text)}"));
+            words.AddRange(Settings.Fixed.Select(key => $"--fix {Runs.ReplayCommand.Word(key)}"));
             if (Settings.SearchesEachSeed)
                 words.Add(FormattableString.Invariant($"--seeds {Settings.SeedCount}"));
             if (Settings.IsThorough)

@@ -9,6 +9,7 @@ using Aurigraph.Reports.Capacity;
 using Aurigraph.Runs;
 using Aurigraph.Runs.Jobs;
 using Aurigraph.Runs.Progress;
+using Aurigraph.Studies.Capacity.Questions;
 
 namespace Aurigraph.Studies.Capacity;
 
@@ -83,7 +84,7 @@ public sealed class StudyRun
                     (scenario, search) => Stopping(AnswerAsync(searches, scenario, search, stop.Token), stop)));
                 await AnnounceVerdictAsync(searches, answers).ConfigureAwait(false);
                 CapacityStudy study = Study(searches, await answers.ConfigureAwait(false));
-                study = await ExplainAsync(study, cancellation).ConfigureAwait(false);
+                study = await ExplainAsync(study, searches.Order, cancellation).ConfigureAwait(false);
                 return await design.AddToAsync(study, display, cancellation).ConfigureAwait(false);
             }
         }
@@ -102,7 +103,7 @@ public sealed class StudyRun
             : Task.WhenAll(_scenarios.Select(s => _tally.Settled(s.Experiment.Name)));
         await Task.WhenAny(knees, answers).ConfigureAwait(false);
         if (knees.IsCompleted)
-            _tally.Announce(CapacityReport.EarlyVerdict(Study(searches, [])));
+            _tally.Announce("verdict", CapacityReport.EarlyVerdict(Study(searches, [])));
     }
 
     /// <summary>A first figure is the throughput under an overload. The confirmed knee is lower, or at most a few percent higher.</summary>
@@ -119,7 +120,7 @@ public sealed class StudyRun
         IProbeRunner tuning = ProbesFor(ProbePurpose.Settings);
         found = Keep(found with
         {
-            Tuned = await TunedScenario.FindAsync(scenario, found, settings.Conditions, tuning, cancellation).ConfigureAwait(false),
+            Tuned = await TunedScenario.FindAsync(scenario, found, settings, tuning, cancellation).ConfigureAwait(false),
         });
         _probes.Entered(found.Name, SearchStage.Done);
         if (found.Knee is null || _claims.RateOf(found) is not { } claimed)
@@ -146,14 +147,16 @@ public sealed class StudyRun
 
     /// <summary>Adds the cases of the subject, and why it differs from the first scenario. If the subject is the first, the second takes
     /// its place.</summary>
-    private async Task<CapacityStudy> ExplainAsync(CapacityStudy study, CancellationToken cancellation)
+    private async Task<CapacityStudy> ExplainAsync(CapacityStudy study, StudyRequest order, CancellationToken cancellation)
     {
         ScenarioCapacity subject = study.Subject!;
         int place = _scenarios.Index().First(s => s.Item.Experiment.Name == subject.Name).Index;
         ScenarioContrast? contrast = _scenarios.Count < 2 || study.Scenarios[0].Knee is not { Mid: > 0 } knee ? null
             : await new ContrastStudy(ProbesFor(ProbePurpose.Contrast), study.Conditions)
                 .FindAsync(_scenarios[0], knee.Mid, _scenarios[Math.Max(1, place)], cancellation).ConfigureAwait(false);
-        return study with { Contrast = contrast, Cases = CaseStudy.Of(_scenarios[place], subject) };
+        StudyCase[] cases = await new CaseStudy(_scenarios[place], subject, order.Settings, ProbesFor(ProbePurpose.Cases))
+            .FindAsync(order.Questions, row => _tally.Announce("case", CapacityReport.EarlyCase(row)), cancellation).ConfigureAwait(false);
+        return study with { Contrast = contrast, Cases = cases };
     }
 
     private static IEnumerable<ulong> SeedsOf(CapacitySettings settings, List<ScenarioCapacity> done, ExperimentDefinition first) =>

@@ -2,7 +2,6 @@ using Aurigraph.Capacity.Draws;
 using Aurigraph.Capacity.Planning;
 using Aurigraph.Capacity.Search;
 using Aurigraph.Capacity.Study;
-using Aurigraph.Experiment;
 using Aurigraph.Runs;
 using Aurigraph.Scenarios;
 using Aurigraph.Studies.Planning;
@@ -15,23 +14,26 @@ internal static class TunedScenario
     /// <summary>Runs the search.</summary>
     /// <param name="scenario">The scenario.</param>
     /// <param name="found">Its capacity as written.</param>
-    /// <param name="serviceLevel">The conditions that a load must meet.</param>
+    /// <param name="settings">The service level and the fixed keys.</param>
     /// <param name="runner">Runs the simulations.</param>
     /// <param name="cancellation">Cancels the search.</param>
     /// <returns>Null if the scenario sustains its planned load as written, or no settings help.</returns>
     public static async Task<BestSettings?> FindAsync(LoadedScenario scenario, ScenarioCapacity found,
-        IReadOnlyList<Threshold> serviceLevel, IProbeRunner runner, CancellationToken cancellation)
+        CapacitySettings settings, IProbeRunner runner, CancellationToken cancellation)
     {
         if (!found.NeedsBetterSettings)
             return null;
-        var search = new SettingsSearch(runner, serviceLevel, changes => DesignFile.Changed(scenario, changes)?.Experiment);
+        var search = new SettingsSearch(runner, settings.Conditions, changes => DesignFile.Changed(scenario, changes)?.Experiment)
+        {
+            Fixed = settings.Fixed,
+        };
         BestSettings? best = await search
             .FindAsync(scenario.Experiment, scenario.Reading.ContainerGroups, found.Knee?.Mid ?? 0, cancellation).ConfigureAwait(false);
         if (best is null)
             return null;
         double planned = scenario.Experiment.Workload.PeakRate;
         double mean = planned > 0 ? Math.Min(planned, best.SustainedTps) : best.SustainedTps;
-        var target = new PlanTarget(mean * TracePeak.Factor(scenario.Experiment.Workload), serviceLevel);
+        var target = new PlanTarget(mean * TracePeak.Factor(scenario.Experiment.Workload), settings.Conditions);
         ScenarioReading written = DesignFile.Read(scenario, best, target);
         return best with
         {

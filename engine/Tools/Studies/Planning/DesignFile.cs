@@ -65,14 +65,19 @@ internal static class DesignFile
 
     /// <summary>The user's scenario with changes that may remove nodes, and so without what names nodes; null if that is not
     /// valid.</summary>
-    public static LoadedScenario? Changed(LoadedScenario scenario, IReadOnlyList<PlanChange> changes)
+    public static LoadedScenario? Changed(LoadedScenario scenario, IReadOnlyList<PlanChange> changes) =>
+        Changed(scenario, [.. changes.Select(change => change.Setting), .. WithoutNodeNames(scenario)]);
+
+    /// <summary>The overrides that remove the faults and the addresses of a scenario.</summary>
+    public static string[] WithoutNodeNames(LoadedScenario scenario)
     {
         string[] faults = scenario.Experiment.Faults.Count > 0 ? ["faults=[]"] : [];
         string[] addresses = scenario.Experiment.Live.Addresses.Count > 0 ? ["live.addresses=[]"] : [];
-        return Changed(scenario, [.. changes.Select(change => change.Setting), .. faults, .. addresses]);
+        return [.. faults, .. addresses];
     }
 
-    private static ScenarioReading Read(LoadedScenario scenario, IReadOnlyList<string> settings) =>
+    /// <summary>Reads the user's scenario with more settings. The result may have errors.</summary>
+    public static ScenarioReading Read(LoadedScenario scenario, IReadOnlyList<string> settings) =>
         ScenarioReader.ReadText(Portable(scenario.Reading, scenario.File), scenario.File, settings);
 
     private static IEnumerable<string> Nominal(LoadedScenario scenario, Func<string, bool> isDecided) =>

@@ -19,18 +19,31 @@ public static partial class FixedKeyReading
         where cause is not null
         select $"--fix {key}: {cause}";
 
+    /// <summary>Whether scenarios have a key, whatever the indexes of its items are.</summary>
+    internal static bool IsKey(string key)
+    {
+        string general = PlanRules.WithoutIndexes(key);
+        return ScenarioKeyTable.Paths.Contains(general.EndsWith("[]", StringComparison.Ordinal) ? general[..^2] : general);
+    }
+
+    /// <summary>The key that was probably meant by an unknown one; null if none is similar.</summary>
+    internal static string? KeyMeant(string key)
+    {
+        string general = PlanRules.WithoutIndexes(key);
+        string? meant = ScenarioKeyTable.Paths.FirstOrDefault(p => p.Replace("[]", "", StringComparison.Ordinal) == general)
+            ?? NearestName.Of(general, ScenarioKeyTable.Paths)
+            ?? ScenarioKeyTable.Paths.Where(p => p.EndsWith($".{general}", StringComparison.Ordinal)).MinBy(p => p.Length);
+        return meant?.Replace("[]", "[*]", StringComparison.Ordinal);
+    }
+
     private static string? Cause(string key, LoadedScenario scenario)
     {
         if (key.Split('=') is [var name, _, ..])
             return $"a key without a value was expected; write --set {key} --fix {name}";
-        string general = PlanRules.WithoutIndexes(key);
-        if (!ScenarioKeyTable.Paths.Contains(general.EndsWith("[]", StringComparison.Ordinal) ? general[..^2] : general))
+        if (!IsKey(key))
         {
-            string? meant = ScenarioKeyTable.Paths.FirstOrDefault(p => p.Replace("[]", "", StringComparison.Ordinal) == general)
-                ?? NearestName.Of(general, ScenarioKeyTable.Paths)
-                ?? ScenarioKeyTable.Paths.Where(p => p.EndsWith($".{general}", StringComparison.Ordinal)).MinBy(p => p.Length);
-            return "scenarios have no such key; " + (meant is null ? "docs/reference/scenario-keys.md lists them"
-                : $"did you mean `{meant.Replace("[]", "[*]", StringComparison.Ordinal)}`?");
+            return "scenarios have no such key; "
+                + (KeyMeant(key) is { } meant ? $"did you mean `{meant}`?" : "docs/reference/scenario-keys.md lists them");
         }
         if (Item().Match(key) is not { Success: true } item)
             return null;

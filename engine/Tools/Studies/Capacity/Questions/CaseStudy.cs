@@ -1,0 +1,95 @@
+using Aurigraph.Capacity.Planning;
+using Aurigraph.Capacity.Search;
+using Aurigraph.Capacity.Study;
+using Aurigraph.Experiment;
+using Aurigraph.Runs;
+using Aurigraph.Studies.Planning;
+
+namespace Aurigraph.Studies.Capacity.Questions;
+
+/// <summary>Finds what a scenario would sustain if its user chose otherwise. Each simulated figure comes from the same search as the
+/// figure that it is compared with.</summary>
+/// <param name="scenario">The scenario.</param>
+/// <param name="found">Its capacity.</param>
+/// <param name="settings">The service level and the method.</param>
+/// <param name="runner">Runs the simulations.</param>
+internal sealed class CaseStudy(LoadedScenario scenario, ScenarioCapacity found, CapacitySettings settings, IProbeRunner runner)
+{
+    /// <summary>The user's questions, then the usual cases. Those are simulated only in a thorough study, and are left out if the
+    /// scenario sustains no load with any settings.</summary>
+    /// <param name="questions">Questions without errors.</param>
+    /// <param name="announce">Receives each simulated row as soon as it is known, on any thread.</param>
+    /// <param name="cancellation">Cancels the simulations.</param>
+    public Task<StudyCase[]> FindAsync(IReadOnlyList<Question> questions, Action<StudyCase> announce, CancellationToken cancellation)
+    {
+        LoadedScenario? tuned = found.Tuned is { } best ? DesignFile.Changed(scenario, best.Changes) : null;
+        IEnumerable<CaseVariant> asked = questions.Select(question => CaseVariant.Of(question.Text, question, scenario, tuned));
+        IEnumerable<CaseVariant> usual = found is { Knee: null, Tuned: null } ? [] : CaseVariant.Usual(scenario, tuned, found.Tuned);
+        return Task.WhenAll(asked.Concat(usual).Select(RowAsync));
+
+        async Task<StudyCase> RowAsync(CaseVariant variant, int index)
+        {
+            bool isAsked = index < questions.Count;
+            if (!isAsked && !settings.IsThorough)
+                return Calculated(variant);
+            string name = FormattableString.Invariant($"what-if-{index + 1}");
+            StudyCase row = await SimulatedAsync(variant, name, cancellation).ConfigureAwait(false) with { IsAsked = isAsked };
+            announce(row);
+            return row;
+        }
+    }
+
+    private StudyCase Calculated(CaseVariant variant) => new(variant.Change,
+        Scaled(found.Experiment, found.Knee?.Mid, variant.Written),
+        Scaled(found.Tuned?.Experiment, found.Tuned?.SustainedTps, variant.Best));
+
+    private static double? Scaled(ExperimentDefinition? simulated, double? tps, LoadedScenario? variant) =>
+        simulated is null || tps is null || variant is null ? null : VariantLoad.Calculated(simulated, tps.Value, variant.Experiment);
+
+    private async Task<StudyCase> SimulatedAsync(CaseVariant variant, string name, CancellationToken cancellation)
+    {
+        Answer[] answers = await Task.WhenAll(AsWrittenAsync(variant.Written, cancellation), AtBestAsync(variant.Best, cancellation))
+            .ConfigureAwait(false);
+        (Answer written, Answer best) = (answers[0], answers[1]);
+        return new StudyCase(variant.Change, written.Tps, best.Tps)
+        {
+            IsSimulated = true,
+            Remark = string.Join("; ", new[] { variant.Problem, written.Remark, best.Remark }.Where(remark => remark.Length > 0)),
+            Files = [.. FileOf(variant.Written, name), .. FileOf(variant.Best, $"{name}-best")],
+        };
+    }
+
+    private async Task<Answer> AsWrittenAsync(LoadedScenario? variant, CancellationToken cancellation)
+    {
+        if (variant is null)
+            return new Answer(null);
+        var search = new ScenarioSearch(runner, settings with { IsThorough = false }, Counted(variant), new ProbeLog());
+        try
+        {
+            (double? knee, string remark) = await search.KneeAsync(cancellation).ConfigureAwait(false);
+            return new Answer(knee, remark);
+        }
+        catch (CapacityException problem)
+        {
+            return new Answer(null, problem.Message);
+        }
+    }
+
+    private async Task<Answer> AtBestAsync(LoadedScenario? variant, CancellationToken cancellation)
+    {
+        double? guess = Scaled(found.Tuned?.Experiment, found.Tuned?.SustainedTps, variant);
+        if (variant is not { Experiment.Workload.Closed: null } || guess is not > 0)
+            return new Answer(guess == 0 ? 0 : null);
+        double? tps = await new SettingsJudge(runner, settings.Conditions).LoadAsync(Counted(variant), guess.Value, cancellation)
+            .ConfigureAwait(false);
+        return new Answer(tps, tps is null ? "with the best settings, none of the loads that were tried is sustained" : "");
+    }
+
+    /// <summary>A study counts probes by the names of its scenarios.</summary>
+    private ExperimentDefinition Counted(LoadedScenario variant) => variant.Experiment with { Name = found.Name };
+
+    private static CaseFile[] FileOf(LoadedScenario? variant, string name) => variant is null ? []
+        : [new CaseFile($"{name}.yaml", DesignFile.TextOfStudy(variant, DesignFile.Read(variant, [$"name={name}"])))];
+
+    private sealed record Answer(double? Tps, string Remark = "");
+}

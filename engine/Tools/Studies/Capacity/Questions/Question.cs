@@ -1,0 +1,56 @@
+using Aurigraph.Runs;
+using Aurigraph.Scenarios;
+using Aurigraph.Studies.Planning;
+
+namespace Aurigraph.Studies.Capacity.Questions;
+
+/// <summary>Asks what a scenario would sustain with some changes.</summary>
+/// <param name="Text">The changes, separated by commas, such as <c>disk=nvme,clients=http</c>. They apply in that order.</param>
+public sealed record Question(string Text)
+{
+    /// <summary>Why the text is no question, with a remedy; null if it is one.</summary>
+    public string? Error => Changes()
+        .Select(change => change is [{ Length: > 0 } word, { Length: > 0 } value] ? QuestionWords.Error(word, value)
+            : "a word and a value were expected, for example disk=nvme, or disk=nvme,clients=http")
+        .FirstOrDefault(error => error is not null);
+
+    /// <summary>Applies a question without an <see cref="Error"/> to a scenario.</summary>
+    /// <param name="scenario">The scenario.</param>
+    /// <param name="problem">Why the changes give no valid scenario; empty if they do.</param>
+    /// <returns>Null if there is a problem.</returns>
+    public LoadedScenario? Of(LoadedScenario scenario, out string problem)
+    {
+        problem = Changes().Select(change => QuestionWords.Misfit(scenario, change[0])).OfType<string>().FirstOrDefault("");
+        if (problem.Length > 0)
+            return null;
+
+        // No probe has faults or addresses, and they may name nodes that the question removes.
+        List<string> settings = [.. DesignFile.WithoutNodeNames(scenario)];
+        foreach ((int index, string[] change) in Changes().Index())
+        {
+            // Some keys are valid only together, so a step between them need not be.
+            LoadedScenario soFar = (index == 0 ? null : DesignFile.Changed(scenario, settings)) ?? scenario;
+            settings.AddRange(QuestionWords.Settings(soFar, change[0], change[1]));
+        }
+        ScenarioReading reading = DesignFile.Read(scenario, settings);
+        if (reading.Experiment is { } changed)
+            return new LoadedScenario(scenario.File, [.. scenario.Overrides, .. settings], changed, reading);
+        problem = $"{reading.Errors[0].Path}: {reading.Errors[0].Message}".TrimStart(':', ' ');
+        return null;
+    }
+
+    /// <summary>Each change, split at its first equals sign. A comma within brackets belongs to a value.</summary>
+    private IEnumerable<string[]> Changes()
+    {
+        int depth = 0, start = 0;
+        for (int at = 0; at < Text.Length; at++)
+        {
+            depth += Text[at] switch { '[' or '{' => 1, ']' or '}' => -1, _ => 0 };
+            if (Text[at] != ',' || depth > 0)
+                continue;
+            yield return Text[start..at].Split('=', 2, StringSplitOptions.TrimEntries);
+            start = at + 1;
+        }
+        yield return Text[start..].Split('=', 2, StringSplitOptions.TrimEntries);
+    }
+}
