@@ -75,7 +75,7 @@ public sealed class QuestionTests
         ExperimentDefinition changed = Asked(text);
 
         Assert.Equal(reads, changed.Costs.DiskReadIops);
-        Assert.Equal(Asked("costs=reference").Costs.MessageConstant, changed.Costs.MessageConstant);
+        Assert.Equal(Asked("costs=reference").Costs.MessageConstantNs, changed.Costs.MessageConstantNs);
     }
 
     [Fact]

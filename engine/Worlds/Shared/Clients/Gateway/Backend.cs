@@ -31,8 +31,12 @@ internal sealed class Backend(NodeId node, IClientClock time, IClientNetwork net
     public Duration? UntilGivenUp =>
         network.DownFor(node) is { } down ? Duration.Max(Duration.Zero, (GatewayChecks.FailoverDelay * slowdown) - down) : null;
 
+    /// <summary>Begins the checks. They fall between whole seconds, at which faults usually begin, so that a fault waits for its first
+    /// check as long as it does on average.</summary>
+    public void StartChecking() => time.After(GatewayChecks.Interval * (slowdown / 2), KeepChecking);
+
     /// <summary>Checks the node after a pause, and keeps doing so. The next pause begins only when a check has ended.</summary>
-    public void KeepChecking() => time.After(GatewayChecks.Interval * slowdown, () => AwaitAnswer(LooksPerTimeout));
+    private void KeepChecking() => time.After(GatewayChecks.Interval * slowdown, () => AwaitAnswer(LooksPerTimeout));
 
     private void AwaitAnswer(int looksLeft)
     {

@@ -74,7 +74,7 @@ internal sealed class Failover
     private void AwaitService()
     {
         if (Array.Exists(_backends, backend => _network.IsReady(backend.Node) == true))
-            Array.ForEach(_backends, backend => backend.KeepChecking());
+            Array.ForEach(_backends, backend => backend.StartChecking());
         else
             _time.After(_interval, AwaitService);
     }
