@@ -16,7 +16,8 @@ internal static class OtherHardware
     /// <summary>The sentences; empty if no search ran, or the hardware of the subject is enough.</summary>
     public static string Of(StudyView view)
     {
-        if (view.Study.Search is not { } search || view.Subject is not { } subject || subject.Capacity.Tuned?.SustainedTps >= subject.Need)
+        if (view.Study.Search is not { } search || view.Subject is not { } subject
+            || subject.Capacity.Tuned?.RecommendedTps >= subject.Need)
             return "";
         string need = $"{NumberFormat.Count(subject.Need)} TPS";
         Plan? design = search.Order?.Design ?? search.Nearest;

@@ -11,12 +11,15 @@ internal static class SettingsWords
     /// <summary>The name of the file that has the scenario with these settings.</summary>
     public static string FileOf(string scenario) => $"{scenario}-best.yaml";
 
-    /// <summary>The remedy, in one sentence.</summary>
+    /// <summary>The remedy, and the load that it allows if a restart must be survived.</summary>
     public static string Remedy(ScenarioView scenario, BestSettings best)
     {
         string enough = best.SustainedTps >= scenario.Need ? ""
             : $", {NumberFormat.Percent(best.SustainedTps / scenario.Need)} of the plan,";
-        return $"The same hardware sustains {NumberFormat.Count(best.SustainedTps)} TPS{enough} with {Changes(scenario, best)}.";
+        string restart = best.RecommendedTps >= Math.Min(best.SustainedTps, scenario.Need) ? ""
+            : best.RecommendedTps > 0 ? $" To recover from a restart, stay at {NumberFormat.Count(best.RecommendedTps)}."
+            : " But it did not recover from a restart at any load that was tried.";
+        return $"The same hardware sustains {NumberFormat.Count(best.SustainedTps)} TPS{enough} with {Changes(scenario, best)}.{restart}";
     }
 
     /// <summary>"balances in memory and one node in each container".</summary>

@@ -174,6 +174,7 @@ public static class CapacityDocument
     private static JsonObject Of(BestSettings best, string scenario) => new()
     {
         ["sustainedTps"] = Number(best.SustainedTps),
+        ["recoveringTps"] = Number(best.RecoveringTps),
         ["ceilingTps"] = Number(best.CeilingTps),
         ["likelyTps"] = Of(best.Likely),
         ["finalityP95"] = Number(best.Finality.P95),

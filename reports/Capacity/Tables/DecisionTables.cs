@@ -77,9 +77,10 @@ internal static class DecisionTables
 
     /// <summary>The best settings of each scenario that has some.</summary>
     public static ReportTable Settings(StudyView view) => new("settings", "The best that the same hardware can do",
-        "Each load was confirmed with a second seed. The files are beside this report",
+        "Each load was confirmed with a second seed. The files are beside this report, and have the load that recovers from a restart",
         [new("Scenario", ColumnKind.Head), new("TPS", ColumnKind.Strong), new("Likely range", ColumnKind.Number),
-         new("Finality p95", ColumnKind.Number), new("Settings"), new("What you give up"), new("File", ColumnKind.Code)],
+         new("Recovers at", ColumnKind.Number), new("Finality p95", ColumnKind.Number), new("Settings"), new("What you give up"),
+         new("File", ColumnKind.Code)],
         [.. view.Scenarios.Where(s => s.Capacity.Tuned is not null).Select(s => SettingsRow(s, s.Capacity.Tuned!))]);
 
     /// <summary>What each scenario writes, and how it copes with faults.</summary>
@@ -96,6 +97,7 @@ internal static class DecisionTables
     private static string[] SettingsRow(ScenarioView scenario, BestSettings best) =>
     [
         scenario.Label, Best(scenario), best.Likely is { } likely ? LoadWords.Range(likely.Low, likely.High) : NumberFormat.Nothing,
+        best.RecoveringTps is > 0 and double recovering ? NumberFormat.Count(recovering) : NumberFormat.Nothing,
         NumberFormat.Milliseconds(best.Finality.P95), $"{CapacityWords.Capital(SettingsWords.Changes(scenario, best))}.",
         SettingsWords.GivesUp(best), best.ScenarioText is null ? "" : SettingsWords.FileOf(scenario.Capacity.Name),
     ];

@@ -31,7 +31,8 @@ public sealed class FindingsTests
         page.HasPart("options", Table(report, "# "));
         page.HasPart("cause", [Sentence(report, "**Cause:** ")]);
         page.HasPart("contrast", Table(report, "## Why "));
-        page.HasPart("settings", Columns(Table(report, "## The best "), ["Scenario", "TPS", "Likely range", "Settings", "What you give up"]));
+        page.HasPart("settings", Columns(Table(report, "## The best "),
+            ["Scenario", "TPS", "Likely range", "Recovers at", "Settings", "What you give up"]));
         page.HasPart("cases", Table(report, "## Option B if "));
         page.HasPart("price", [price]);
 

@@ -83,6 +83,19 @@ public sealed class BestSettingsTests
         Assert.InRange(1_000, range.Low + 1, range.High - 1);
     }
 
+    [Theory]
+    [InlineData(400, 400, 400)]
+    [InlineData(980, 700, 890)]
+    public async Task Only_a_load_with_room_for_the_backlog_recovers_from_a_restart(double tps, double least, double most)
+    {
+        // The contract allows 1,000 TPS. At 980, a backlog of three seconds would take minutes to execute.
+        LoadedScenario design = Load("deployment.containers[0].nodes=1", "storage.state=memory", "batching.maxDelay=80ms",
+            "costs.diskBandwidth=1GB/s", "deployment.containers[1].cores=2", "workload.mix=[{name: call, share: 100%, cpu: 1ms}]");
+        var trial = new RestartTrial(new SimulatedProbes(1, null), []);
+
+        Assert.InRange(await trial.LoadAsync(design.Experiment, tps, CancellationToken.None), least, most);
+    }
+
     [Fact]
     [Trait("Category", "slow")]
     public void The_written_scenario_sustains_its_load_with_another_seed()
@@ -96,7 +109,8 @@ public sealed class BestSettingsTests
         RunResult run = Simulator.Run(new LoadedScenario("best", [], written.Experiment!, written), null, null, CancellationToken.None).Result;
 
         Assert.True(best.SustainedTps > 5 * study.Scenarios[0].Knee!.Mid, $"{best.SustainedTps}");
-        Assert.InRange(run.Throughput.CommittedTps / best.SustainedTps, 0.99, 1.01);
+        Assert.InRange(run.Throughput.CommittedTps / best.RecoveringTps!.Value, 0.99, 1.01);
+        Assert.Contains(RestartTrial.CaughtUp, written.Experiment!.Thresholds);
         Assert.InRange(run.Finality.P95!.Value, 1, 200);
         Assert.Equal(["costs.diskBandwidth"], study.Contrast!.Changes[0].Keys);
         Assert.InRange(study.Contrast.Changes[0].Gain, 0.6, 1.3);

@@ -17,6 +17,13 @@ public sealed record BestSettings(IReadOnlyList<PlanChange> Changes, double Ceil
     /// <summary>Finality at <see cref="SustainedTps"/>.</summary>
     public required Distribution Finality { get; init; }
 
+    /// <summary>The load at which they passed a <see cref="RestartTrial"/>, transactions per second; at most the planned load. It is 0 if
+    /// they passed at no load, and null if they were not tried.</summary>
+    public double? RecoveringTps { get; init; }
+
+    /// <summary>The load that can be recommended, transactions per second.</summary>
+    public double RecommendedTps => RecoveringTps ?? SustainedTps;
+
     /// <summary>What the settings give up against the scenario, one clause each.</summary>
     public IReadOnlyList<string> GivesUp { get; init; } = [];
 

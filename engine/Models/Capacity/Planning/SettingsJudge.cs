@@ -55,7 +55,7 @@ public sealed class SettingsJudge(IProbeRunner runner, IReadOnlyList<Threshold> 
     }
 
     /// <summary>A round load that is at most 2.5 % lower.</summary>
-    private static double RoundedDown(double tps)
+    internal static double RoundedDown(double tps)
     {
         double power = Math.Pow(10, Math.Floor(Math.Log10(tps)));
         double step = power * (tps / power) switch { < 2 => 0.02, < 4 => 0.05, _ => 0.1 };

@@ -112,7 +112,7 @@ public sealed record LoadProbe(IProbeRunner Runner, IReadOnlyList<Threshold> Ser
 
     /// <summary>For a load in bursts, extends the window to whole periods. Otherwise its variation would look like a growing
     /// backlog.</summary>
-    private static Duration WholePeriods(ExperimentDefinition scenario, Duration window) => scenario.Workload.Burst is { } burst
+    internal static Duration WholePeriods(ExperimentDefinition scenario, Duration window) => scenario.Workload.Burst is { } burst
         ? (burst.On + burst.Off) * (long)Math.Ceiling(window.Seconds / (burst.On + burst.Off).Seconds)
         : window;
 

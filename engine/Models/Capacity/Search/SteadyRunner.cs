@@ -41,7 +41,7 @@ internal sealed class SteadyRunner(IProbeRunner runner, EarlyEnd end = EarlyEnd.
 
     /// <summary>Enough time for a first election even with two split votes. Simulated time without load costs almost nothing, whereas a
     /// second attempt costs a whole run.</summary>
-    private static Duration FirstElection(ExperimentDefinition scenario) =>
+    public static Duration FirstElection(ExperimentDefinition scenario) =>
         Ceiling((scenario.Consensus.ElectionTimeoutMax * 3L) + (LeaderAnnouncementTime(scenario) * 5L));
 
     /// <summary>Time until every node knows a new leader: a heartbeat interval plus the longest latency.</summary>

@@ -32,11 +32,16 @@ internal static class TunedScenario
         if (best is null)
             return null;
         double planned = scenario.Experiment.Workload.PeakRate;
-        double mean = planned > 0 ? Math.Min(planned, best.SustainedTps) : best.SustainedTps;
-        var target = new PlanTarget(mean * TracePeak.Factor(scenario.Experiment.Workload), settings.Conditions);
+        double wanted = planned > 0 ? Math.Min(planned, best.SustainedTps) : best.SustainedTps;
+        double recovering = await new RestartTrial(runner, settings.Conditions).LoadAsync(best.Experiment, wanted, cancellation)
+            .ConfigureAwait(false);
+        double peak = TracePeak.Factor(scenario.Experiment.Workload);
+        PlanTarget target = recovering > 0 ? new(recovering * peak, [.. settings.Conditions, RestartTrial.CaughtUp])
+            : new(wanted * peak, settings.Conditions);
         ScenarioReading written = DesignFile.Read(scenario, best, target);
         return best with
         {
+            RecoveringTps = recovering,
             Likely = await Task.Run(() => LikelyRange.Of(written.Experiment!, written.Draws!, best.SustainedTps), cancellation)
                 .ConfigureAwait(false),
             ScenarioText = DesignFile.TextOfStudy(scenario, written),
