@@ -117,7 +117,7 @@ internal sealed class CpuCauses(Evidence run, string finding, ResourceUse? use)
                 "Spread that work over more accounts, or use faster cores.");
         }
         double inBatch = (run.Result.Batches.MeanTransactions ?? 1) * (MixCauses.Heaviest(run, kind => kind.CpuNs)?.Share ?? 1);
-        return inBatch >= 2 * store.Parallelism ? null : Faster("A batch has too few such transactions to keep more threads busy.",
+        return inBatch >= 2 * store.Parallelism ? null : Faster("More threads would not help, because a batch has few of them.",
             "Make those transactions cheaper, or use faster cores.");
     }
 

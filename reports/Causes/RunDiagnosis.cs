@@ -70,12 +70,22 @@ public static class RunDiagnosis
             LossReason.NodesDown => Unreachable(run),
             LossReason.GatewaysDown => new FaultCauses(run).GatewayDown(),
             LossReason.Standstill => Standstill(run),
-            LossReason.Resource => resources.Of(busiest),
+            LossReason.Resource => resources.Of(busiest) is { } full ? full with { Cause = full.Cause + ExtraLoad(run) } : null,
             LossReason.Fault => new FaultCauses(run).Of(LossCause.LongFault(run.Result, run.Experiment)!),
             LossReason.Mempool when !LossCause.HasLongQueue(run.Result, run.Experiment) => resources.SerialSection() ?? resources.Mempool(),
             _ => resources.SerialSection(),
         };
         return found ?? Busiest(run) ?? Slow(run, MissedLimit.OfAll(areQueries: false)) ?? resources.Of(busiest);
+    }
+
+    /// <summary>What adds to the work of a full resource without showing in its kinds of work; each sentence follows a space.</summary>
+    private static string ExtraLoad(Evidence run)
+    {
+        double queries = run.Experiment.Workload.QueriesPerTransaction;
+        bool readsMostly = run.Result.Profile.Uses
+            .Any(use => use.Resource.Place == run.Result.Bottleneck.Place && use.ShareOf(WorkKind.StateReads) > 0.5);
+        return (readsMostly && queries > 1 ? $" Clients make {NumberFormat.Number(queries)} queries for each transaction." : "")
+            + (LossCause.LongFault(run.Result, run.Experiment) is { } fault ? $" A fault was in force at the time ({fault.Text})." : "");
     }
 
     private static Diagnosis? Queries(Evidence run) => run.Result.Faults.Count > 0 ? Busiest(run) ?? LongestFault(run)

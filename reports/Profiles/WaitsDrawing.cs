@@ -21,7 +21,7 @@ internal static class WaitsDrawing
         var total = new Row("", median.Sum(part => part.Ms), slowest.Sum(part => part.Ms));
         if (total.SlowestMs <= 0)
             return null;
-        string finding = $"The slowest 1 % took {NumberFormat.Elapsed(total.SlowestMs)} on average, and the median "
+        string finding = $"The slowest 1 % took about {NumberFormat.Elapsed(total.SlowestMs)}, and the median "
             + $"about {NumberFormat.Elapsed(total.MedianMs)}";
         return Figure.Of(new Heading(finding, "Where the transactions that became final waited, by phase"),
             narrow => Draw(Rows(median, slowest, total), finding, narrow));

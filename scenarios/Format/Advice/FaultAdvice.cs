@@ -17,6 +17,8 @@ internal static class FaultAdvice
             foreach ((string code, string text) in fault.Warnings(experiment))
                 warnings.When(true, code, text);
         }
+        warnings.When(experiment.Faults.Count > 0 && experiment.Faults.All(f => EndOf(f) < experiment.Warmup), "faults.in-warmup",
+            $"All faults are over before the warm-up ends at {experiment.Warmup}, so throughput and finality may not show them.");
         OnStopped(experiment, warnings);
         Quorum(experiment, warnings);
         if (QuorumWipe.Of(experiment) is { } wipe)
@@ -25,6 +27,14 @@ internal static class FaultAdvice
                 + "Wipe fewer validators at a time, or use `disk: kept`.");
         }
     }
+
+    /// <summary>Null if the fault lasts or is repeated.</summary>
+    private static Duration? EndOf(Fault fault) => fault switch
+    {
+        { Every: not null } or CrashFault { Crashes: > 1 } => null,
+        CrashFault crash => crash.At + crash.RestartAfter,
+        _ => fault.At + fault.Length,
+    };
 
     /// <summary>Warns of faults on nodes that another fault has stopped.</summary>
     private static void OnStopped(ExperimentDefinition experiment, WarningList warnings)

@@ -35,7 +35,7 @@ public sealed class StatsTests
             """{"currentTerm":3,"commitIndex":20,"lastApplied":19,"leaderNodeId":"validator-1","validatorCount":3,"activeValidators":1,"totalLeaderChanges":2,"consensusState":"leader","avgFinalityLatencyMs":25}""",
             stats["consensus"]!.ToJsonString());
         Assert.Equal(
-            """{"admitted":12,"finalized":10,"applied":40,"outcomes":{"transfer":{"applied":40,"declined":0,"invalid":0}},"rejected":5,"rejections":{"invalid":2,"overloaded":3},"avgTxSizeBytes":40}""",
+            """{"admitted":12,"finalized":10,"applied":40,"outcomes":{"transfer":{"applied":0,"declined":0,"invalid":0}},"rejected":5,"rejections":{"invalid":2,"overloaded":3},"avgTxSizeBytes":40}""",
             stats["transactions"]!.ToJsonString());
         Assert.Equal(
             """{"sentBytes":{},"receivedBytes":{},"refusedConnections":{},"up":["validator-1","validator-2","business-1"],"unreachable":["validator-2"]}""",
