@@ -17,7 +17,7 @@ internal static class CaseBars
     {
         if (view.Subject is not { } subject || view.Study.Cases.Where(row => row.IsSimulated).ToList() is not ([_, ..] and var cases))
             return null;
-        var stated = new StudyCase("as stated", StudyView.Sustained(subject.Capacity), subject.Capacity.Tuned?.SustainedTps)
+        var stated = new StudyCase("no change", StudyView.Sustained(subject.Capacity), subject.Capacity.Tuned?.SustainedTps)
         {
             IsSimulated = true,
         };

@@ -58,16 +58,16 @@ internal static class DecisionTables
         IReadOnlyList<StudyCase> cases = view.Study.Cases;
         IEnumerable<string> notes =
         [
+            "To simulate a case of your own, add --what-if to the command, with disk=nvme, cores=8, accounts=50M or any scenario key.",
             .. cases.Where(row => row.Remark.Length > 0).Select(CaseWords.Sentence),
             subject.Capacity.Tuned is null ? "" : "The best settings are those for the stated case; other cases may have better ones.",
             cases.Any(row => row.Files.Count > 0) ? "The simulated changes are beside this report, as what-if-1.yaml and so on." : "",
-            "To simulate a case of your own, add an option such as --what-if disk=nvme,clients=http to the command.",
         ];
         return new("cases", $"{subject.Label} if your workload or hardware is different",
-            "Sustained TPS. A figure with “at most” is only calculated, and a simulation often finds less",
+            "Sustained TPS. A figure with “at most” is only calculated. A simulation often finds less, and seldom a little more",
             [new("Case", ColumnKind.Head), new("As written", ColumnKind.Strong), new("With the best settings", ColumnKind.Strong)],
             [
-                ["As stated", Written(subject), Best(subject)],
+                ["No change", Written(subject), Best(subject)],
                 .. cases.Select(row => new[] { CaseWords.Label(row), CaseWords.Written(row), CaseWords.Best(row) }),
             ])
         {

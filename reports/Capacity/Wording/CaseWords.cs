@@ -32,7 +32,7 @@ internal static class CaseWords
     private static string Load(StudyCase row, double? tps) => tps switch
     {
         null => NumberFormat.Nothing,
-        > 0 => (row.IsSimulated ? "" : "at most ") + LoadWords.About(tps.Value),
+        > 0 => row.IsSimulated ? LoadWords.About(tps.Value) : LoadWords.AtMost(tps.Value),
         _ => "does not fit",
     };
 }

@@ -158,7 +158,8 @@ public sealed class MachineFiles
         if (_errors.Count > 0 || _types.Count > 0)
             return;
         _errors.AddRange(_unread.Take(RowErrorsMax));
-        if (_unreadKeys.Count > 0)
+        // Each of those errors has its own remedy. The last line must not send the user to the machines that were left out instead.
+        if (_excluding.Count > 0 && _unreadKeys.Count > 0)
         {
             _errors.Add($"{sources[0]}: no machine remains; correct these cells, or leave out their column with "
                 + string.Join(' ', _unreadKeys.Select(key => $"--column {key}=")));

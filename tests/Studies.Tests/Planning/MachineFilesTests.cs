@@ -102,7 +102,7 @@ public sealed class MachineFilesTests
     {
         string bad = string.Concat(Enumerable.Range(1, 500).Select(i => $"m{i},8,{i} GX,1 TB,,9 EUR/month\n"));
 
-        string note = Assert.Single(ListText.Read(Own + bad + "last,8,8 GB,some,,9 EUR/month\n").Remarks);
+        string note = Assert.Single(ListText.Read(Own + bad + "last,8,8 GB,some,,9 EUR/month\n").Remarks.Except(ListText.Read(Own).Remarks));
 
         Assert.Contains("line 503, disk: `some`", note, StringComparison.Ordinal);
         Assert.EndsWith("and 497 more", note, StringComparison.Ordinal);

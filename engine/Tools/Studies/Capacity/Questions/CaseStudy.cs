@@ -24,7 +24,8 @@ internal sealed class CaseStudy(LoadedScenario scenario, ScenarioCapacity found,
     {
         LoadedScenario? tuned = found.Tuned is { } best ? DesignFile.Changed(scenario, best.Changes) : null;
         IEnumerable<CaseVariant> asked = questions.Select(question => CaseVariant.Of(question.Text, question, scenario, tuned));
-        IEnumerable<CaseVariant> usual = found is { Knee: null, Tuned: null } ? [] : CaseVariant.Usual(scenario, tuned, found.Tuned);
+        IEnumerable<CaseVariant> usual = found is { Knee: null, Tuned: null } ? []
+            : CaseVariant.Usual(scenario, tuned, found.Tuned, questions);
         return Task.WhenAll(asked.Concat(usual).Select(RowAsync));
 
         async Task<StudyCase> RowAsync(CaseVariant variant, int index)

@@ -21,9 +21,10 @@ internal sealed record CaseVariant(string Change, LoadedScenario? Written, Loade
         return new CaseVariant(change, written, best, ofWritten.Length > 0 ? ofWritten : ofBest);
     }
 
-    /// <summary>The rows that every study has, as far as they are valid for its scenario.</summary>
-    public static IEnumerable<CaseVariant> Usual(LoadedScenario scenario, LoadedScenario? tuned, BestSettings? best) =>
-        OtherChoices.Of(scenario).Concat(UsualQuestions(scenario.Experiment))
+    /// <summary>The rows that every study has, as far as they are valid for its scenario and the user has not asked for them.</summary>
+    public static IEnumerable<CaseVariant> Usual(
+        LoadedScenario scenario, LoadedScenario? tuned, BestSettings? best, IReadOnlyList<Question> asked) =>
+        OtherChoices.Of(scenario).Concat(UsualQuestions(scenario.Experiment)).Where(usual => !asked.Contains(new Question(usual.Setting)))
             .Select(usual => Of(usual.Change, new Question(usual.Setting), scenario, tuned))
             .Where(variant => variant.Written is not null).Concat(OnOneServer(scenario, best));
 
