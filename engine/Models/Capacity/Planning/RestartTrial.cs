@@ -1,5 +1,6 @@
 using Aurigraph.Capacity.Search;
 using Aurigraph.Experiment;
+using Aurigraph.Experiment.Faults;
 using Aurigraph.Measurement;
 using Aurigraph.Units;
 

@@ -11,7 +11,7 @@ internal sealed record NamedDisk(string Name, string Bandwidth, string ReadIops,
     [
         new("cloud-volume", "125MiB/s", "3K/s", "1050us", "2ms", 32),
         new("sata-ssd", "500MB/s", "90K/s", "100us", "200us", 32),
-        new("nvme", "2GB/s", "400K/s", "125us", "100us", 128),
+        new("nvme", "2GB/s", "400K/s", "80us", "100us", 128),
     ];
 
     /// <summary>The overrides that make every disk of a scenario one of these. Sizes stay as they are.</summary>
