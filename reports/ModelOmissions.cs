@@ -9,7 +9,8 @@ public static class ModelOmissions
     [
         "Store: the cache is warm from the start and keeps blocks that compaction replaces; compaction is one thread with a simple "
             + "schedule, so its pauses differ from those of a real store.",
-        "Runtime: pauses of processes are drawn as the scenario states, by default none; they do not depend on memory allocation.",
+        "Runtime: garbage collections of young objects follow from the allocated bytes; the rare long ones of old objects happen only "
+            + "if the scenario states pauses.",
         "CPU: quotas are accounted to the nanosecond; the 5 ms slices in which Linux assigns them to cores are not modelled, nor are "
             + "caches, clock frequency and NUMA.",
         "Hosts: containers on one host compete for its cores, memory, NIC and disk, but not for memory bandwidth; infrastructure never "

@@ -50,6 +50,13 @@ public static class CapacityReport
     /// <summary>One row of the table of cases as a sentence, for a study that is still running.</summary>
     public static string EarlyCase(StudyCase row) => CaseWords.Sentence(row);
 
+    /// <summary>One step towards the planned load as a sentence, for a study that is still running.</summary>
+    public static string EarlyStep(StepToTarget step) => StepWords.Sentence(step);
+
+    /// <summary>What the name of a design adds to that of its scenario.</summary>
+    /// <param name="step">The kind of its step; null for the best settings.</param>
+    public static string SuffixOf(StepKind? step) => step switch { null => "best", StepKind.Division => "divided", _ => "upgraded" };
+
     /// <summary>Checks before a study that its report can be written. Creates the parent of the folder and leaves no other
     /// traces.</summary>
     /// <exception cref="ReportFolderException">The report cannot be written. The message names the folder and the remedy.</exception>
@@ -93,11 +100,13 @@ public static class CapacityReport
         }, Marker);
     }
 
-    /// <summary>The scenarios with the best settings, those of the cases, and the design on other hardware with its page.</summary>
+    /// <summary>The scenarios of the best settings, the steps and the cases, and the design on other hardware with its page.</summary>
     private static IEnumerable<(string Name, string Content)> Designs(CapacityStudy study)
     {
         foreach (ScenarioCapacity tuned in study.Scenarios.Where(s => s.Tuned?.ScenarioText is not null))
             yield return (SettingsWords.FileOf(tuned.Name), tuned.Tuned!.ScenarioText!);
+        foreach (StepToTarget step in study.Steps.Where(step => step.Design.ScenarioText is not null))
+            yield return (StepWords.FileOf(step), step.Design.ScenarioText!);
         foreach (CaseFile file in study.Cases.SelectMany(row => row.Files))
             yield return (file.Name, file.Text);
         if (study.SearchedScenario is { } scenario)

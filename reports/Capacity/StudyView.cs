@@ -107,6 +107,9 @@ internal sealed class ScenarioView
     /// <summary>Where a measurement of the knee is expected; null without a knee.</summary>
     public LikelyRange? Likely => Capacity.Likely;
 
+    /// <summary>The range that stands beside its knee: the error of the model on the stated hardware. Null without a knee.</summary>
+    public LikelyRange? Error => Likely?.OnStatedHardware ?? Likely;
+
     /// <summary>The cores that its containers can use together.</summary>
     public double Cores => Capacity.Experiment.Deployment.CoresOf(Capacity.Experiment.Deployment.Containers);
 
@@ -118,6 +121,9 @@ internal sealed class ScenarioView
 
     /// <summary>The grounds of the decision in words.</summary>
     public string Reason => GoWords.Reason(Decision, Capacity);
+
+    /// <summary>The view of its best settings; null if it has none that were judged.</summary>
+    public ScenarioView? AtBest => Capacity.Tuned?.Judged is { } judged ? Of(judged) : null;
 
     /// <summary>The container that is closest to its memory limit at 70 % of the knee; null without a knee.</summary>
     public RoleMemory? Fullest { get; }
@@ -135,4 +141,7 @@ internal sealed class ScenarioView
     public Ceiling? LowestCeiling => Ceilings.Count > 0 ? Ceilings[0] : null;
 
     public int Nodes => Capacity.Experiment.Deployment.Containers.Sum(c => c.Nodes.Count);
+
+    /// <summary>The view of a design that comes from this scenario.</summary>
+    public ScenarioView Of(ScenarioCapacity variant) => new(variant, Series, []);
 }

@@ -20,7 +20,7 @@ internal static class OrderReport
         yield return table with { Columns = [.. table.Columns.Select(column => column with { Name = "" })] };
         yield return Facts.OfSummary(Said(
         [
-            new("total", $"{OrderWords.Total(bill)}: {OrderWords.Split(bill)}; {bill.Source}"),
+            new("total", $"{OrderWords.Total(bill)}: {OrderWords.Split(design)}; {bill.Source}"),
             new("not priced", string.Join(", ", bill.Unpriced)),
             .. OrderWords.Machines(bill).Select(machine => new Fact("as listed", $"{machine.Name}: {machine.Figures}")),
             new("limit", OrderWords.Limit(order)),
@@ -48,7 +48,7 @@ internal static class OrderReport
         {
             Finding = "The bill",
             Drawn = $"{bill.Source}; the target day and night",
-            Rows = [.. table.Rows, ["Total", "", OrderWords.Split(bill), NumberFormat.Count(bill.Total)]],
+            Rows = [.. table.Rows, ["Total", "", OrderWords.Split(design), NumberFormat.Count(bill.Total)]],
             Note = $"Not priced: {string.Join(", ", bill.Unpriced)}.",
         };
         string[] risks = [.. OrderRisks.Of(design, answer.Rules)];
@@ -66,7 +66,7 @@ internal static class OrderReport
     {
         ReportTable[] tables =
         [
-            OrderTables.Alternatives(order), OrderTables.Of(OrderTables.Changes(answer.Scenario, order.Design)),
+            OrderTables.Alternatives(order), OrderTables.Of(OrderTables.Changes(answer, order.Design)),
             OrderTables.Organisations(order.Design), Listed(order.Design.Bill), Guesses(order.Design),
         ];
         return tables.Where(table => table.Rows.Count > 0);

@@ -26,6 +26,8 @@ internal static class OrderRisks
         }
         if (Tolerance.Indispensable(design.Experiment).ToList() is [_, ..] stoppers)
             yield return $"The loss of {OrderWords.AnyOf(stoppers)} stops the network{Spare(deployment)}.";
+        if (ArchiveWords.Refill(design) is { Length: > 0 } refill)
+            yield return refill;
         if (TcpBuffers.Of(design.Experiment, design.Target.Tps) is { } buffers)
             yield return $"{buffers.Advice} A rollout has these settings.";
         if (lines.Any(line => line.Disk is { IsSpinning: true } && line.Users.Any(c => c.Role == NodeRole.Validator)))

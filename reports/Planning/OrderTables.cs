@@ -66,15 +66,17 @@ internal static class OrderTables
         [.. order.Releases.Concat(order.Choices).Select(o => new[] { o.Change, o.Option, OrderWords.Price(o, order.Design.Bill) })]);
 
     /// <summary>The changes of a design, with one for the containers of each role and one for a disk.</summary>
-    public static IEnumerable<PlanChange> Changes(ExperimentDefinition now, Plan design)
+    public static IEnumerable<PlanChange> Changes(PlanAnswer answer, Plan design)
     {
+        ExperimentDefinition now = answer.Scenario;
         static string Nodes(ExperimentDefinition e, NodeRole role) => DesignWords.Shape(e.Deployment.Containers.Where(c => c.Role == role));
         static string Disk(ExperimentDefinition e) =>
             $"{NumberFormat.ByteRate(e.Costs.DiskBandwidth.BytesPerSecond)}, sync {e.Costs.DiskSyncLatency}";
         IEnumerable<PlanChange> settings = design.Changes.Where(change => !PlanRules.Covers("costs", change.Path)
             && (!PlanRules.Covers("deployment", change.Path) || PlanRules.Covers("storage", change.Path)));
         return Enum.GetValues<NodeRole>().Select(role => new PlanChange($"{role}", Nodes(now, role), Nodes(design.Experiment, role)))
-            .Append(new PlanChange("Disks", Disk(now), Disk(design.Experiment))).Concat(settings).Where(change => change.From != change.To);
+            .Append(new PlanChange("Disks", Disk(now), Disk(design.Experiment))).Concat(PlanChange.Joined([.. answer.Assumed, .. settings]))
+            .Where(change => change.From != change.To);
     }
 
     public static ReportTable Of(IEnumerable<PlanChange> changes) => new("changes", "What to change", "",

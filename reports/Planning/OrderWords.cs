@@ -60,8 +60,9 @@ public static class OrderWords
     }
 
     /// <summary>Names the item that is over half of a bill, and what would lower it; empty if that is the machines, or none is.</summary>
-    internal static string Dominant(Bill bill)
+    internal static string Dominant(Plan design, PlanRules rules)
     {
+        Bill bill = design.Bill;
         string Share(double price) => NumberFormat.Percent(price / bill.Total);
         double traffic = bill.PriceOf(BillKind.Traffic);
         if (traffic > bill.Total / 2)
@@ -69,8 +70,12 @@ public static class OrderWords
             string border = bill.Lines.Where(line => line.Kind == BillKind.Traffic).MaxBy(line => line.Price)!.Item;
             return $"{Share(traffic)} of the bill is traffic {border}. Smaller transactions or fewer sites would lower it.";
         }
-        return bill.ArchivePrice <= bill.Total / 2 ? ""
-            : $"{Share(bill.ArchivePrice)} of the bill is the disks of the archives. A shorter storage.retention would lower it.";
+        string[] sentences =
+        [
+            $"{Share(bill.ArchivePrice)} of the bill is the disks of the archives. A shorter storage.retention would lower it.",
+            ArchiveWords.WhyNotSpinning(bill, rules), ArchiveWords.FirstMonth(design),
+        ];
+        return bill.ArchivePrice <= bill.Total / 2 ? "" : string.Join(' ', sentences.Where(sentence => sentence.Length > 0));
     }
 
     /// <summary>The types of machines that a bill buys from a list.</summary>
@@ -101,10 +106,14 @@ public static class OrderWords
     internal static string AnyOf(IReadOnlyList<string> names) =>
         names.Count <= 4 ? Listed(names, "or") : $"{string.Join(", ", names.Take(3))} or one of {names.Count - 3} more";
 
-    internal static string Split(Bill bill) => $"machines {NumberFormat.Count(bill.PriceOf(BillKind.Machine))}, disks "
-        + $"{NumberFormat.Count(bill.PriceOf(BillKind.Storage))} (for {NumberFormat.Span(bill.Horizon.Seconds)})"
-        + (bill.Lines.Any(line => line is { Kind: BillKind.Traffic, Price: not null })
-            ? $", traffic {NumberFormat.Count(bill.PriceOf(BillKind.Traffic))}" : "");
+    internal static string Split(Plan design)
+    {
+        Bill bill = design.Bill;
+        string traffic = bill.Lines.Any(line => line is { Kind: BillKind.Traffic, Price: not null })
+            ? $", traffic {NumberFormat.Count(bill.PriceOf(BillKind.Traffic))}" : "";
+        return $"machines {NumberFormat.Count(bill.PriceOf(BillKind.Machine))}, disks "
+            + $"{NumberFormat.Count(bill.PriceOf(BillKind.Storage))} ({ArchiveWords.Room(design)}){traffic}";
+    }
 
     internal static string Margin(Order order)
     {

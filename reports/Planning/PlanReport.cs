@@ -116,7 +116,7 @@ public static class PlanReport
     {
         if (answer.HighestOrder is { } highest)
             yield return OrderWords.Highest(highest);
-        if (answer.Order is { Qualifies: true } order && OrderWords.Dominant(order.Design.Bill) is { Length: > 0 } dominant)
+        if (answer.Order is { Qualifies: true } order && OrderWords.Dominant(order.Design, answer.Rules) is { Length: > 0 } dominant)
             yield return dominant;
     }
 
@@ -181,7 +181,7 @@ public static class PlanReport
         [
             new("nodes", DesignWords.Shape(design.Experiment.Deployment.Containers)),
             new("with", DesignWords.Equipment(design.Experiment)),
-            new("whole bill", $"{OrderWords.Total(design.Bill)}: {OrderWords.Split(design.Bill)}"),
+            new("whole bill", $"{OrderWords.Total(design.Bill)}: {OrderWords.Split(design)}"),
             new("guessed", OrderWords.Guessed(design)),
             new("gives up", DesignWords.GivesUp(design)),
             new("highest", DesignWords.Limit(design)),

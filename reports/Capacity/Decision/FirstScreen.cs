@@ -19,9 +19,14 @@ internal sealed record FirstScreen(string Cause, string Remedy, string Condition
     {
         if (view.Featured is not { } scenario)
             return new FirstScreen("", "", "", "", "");
-        string conditions = scenario is { Decision.Verdict: GoVerdict.GoIf, Need: > 0 } ? $"Roll it out only {scenario.Reason}." : "";
-        return new FirstScreen(
-            LimitCause.Of(scenario), RemedyOf(view, scenario), conditions, OtherHardware.Of(view), Certainty.Of(view, scenario))
+        string conditions = scenario switch
+        {
+            { Decision.Verdict: GoVerdict.GoIf, Need: > 0 } => $"Roll it out only {scenario.Reason}.",
+            { AtBest: { Decision.Verdict: GoVerdict.GoIf, Need: > 0 } best } => $"Roll these settings out only {best.Reason}.",
+            _ => "",
+        };
+        string hardware = $"{StepWords.Summary(view)} {OtherHardware.Of(view)}".Trim();
+        return new FirstScreen(LimitCause.Of(scenario), RemedyOf(view, scenario), conditions, hardware, Certainty.Of(view, scenario))
         {
             RemedyFile = scenario.Capacity.Tuned is { ScenarioText: not null } ? SettingsWords.FileOf(scenario.Capacity.Name) : null,
         };
@@ -30,7 +35,10 @@ internal sealed record FirstScreen(string Cause, string Remedy, string Condition
     private static string RemedyOf(StudyView view, ScenarioView scenario)
     {
         if (scenario.Capacity.Tuned is { } best)
-            return $"{SettingsWords.Remedy(scenario, best)} {SettingsWords.Validators(scenario, best)}".TrimEnd();
+        {
+            string[] sentences = [SettingsWords.Remedy(scenario, best), SettingsWords.Validators(scenario, best), WithListedScheme(view)];
+            return string.Join(' ', sentences.Where(sentence => sentence.Length > 0));
+        }
         if (!scenario.Capacity.NeedsBetterSettings || view.Study.Partial)
             return "";
         string? limiting = scenario.Capacity.Limit?.Resources.ElementAtOrDefault(0)?.Resource;
@@ -39,4 +47,9 @@ internal sealed record FirstScreen(string Cause, string Remedy, string Condition
         return "Other numbers of nodes, caches, batches and places for the balances were tried, and none helps."
             + (keys.Length == 0 ? "" : $" The limit depends on {LoadWords.List(keys)}.");
     }
+
+    /// <summary>Signature checks usually limit the best settings, so a scheme that is only a guess decides their load.</summary>
+    private static string WithListedScheme(StudyView view) =>
+        view.Study.Cases.FirstOrDefault(row => row is { ListedScheme: not null, BestTps: > 0 }) is { ListedScheme: { } scheme } listed
+            ? $"With {Assumptions.Signatures(scheme)}, it sustains {CaseWords.Best(listed)}." : "";
 }

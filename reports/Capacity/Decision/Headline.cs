@@ -50,7 +50,8 @@ internal static class Headline
     private static string Refusal(StudyView view, ScenarioView subject)
     {
         IReadOnlyList<Standing> all = Standing.Of(view.Study);
-        string outlook = subject.Capacity.Tuned?.RecommendedTps >= subject.Need ? ", but other settings on the same hardware are enough"
+        string enough = subject.AtBest?.Decision.Verdict == GoVerdict.GoIf ? "may be enough" : "are enough";
+        string outlook = subject.Capacity.Tuned?.RecommendedTps >= subject.Need ? $", but other settings on the same hardware {enough}"
             : view.Scenarios.All(s => s.Capacity.Tuned is null) ? ", and other settings do not help" : "";
         Standing standing = all.First(s => s.Name == subject.Capacity.Name);
         return subject.Capacity.Outcome == CapacityOutcome.Unbounded

@@ -13,11 +13,10 @@ internal static class OtherHardware
 
     private const double SecondsPerDay = 86_400;
 
-    /// <summary>The sentences; empty if no search ran, or the hardware of the subject is enough.</summary>
+    /// <summary>The sentences; empty if no search ran, or an earlier step reaches the planned load.</summary>
     public static string Of(StudyView view)
     {
-        if (view.Study.Search is not { } search || view.Subject is not { } subject
-            || subject.Capacity.Tuned?.RecommendedTps >= subject.Need)
+        if (view.Study.Search is not { } search || view.Subject is not { } subject || StepWords.ReachTarget(view))
             return "";
         string need = $"{NumberFormat.Count(subject.Need)} TPS";
         Plan? design = search.Order?.Design ?? search.Nearest;

@@ -9,7 +9,7 @@ namespace Aurigraph.Reports.Capacity.Decision;
 internal static class SettingsWords
 {
     /// <summary>The name of the file that has the scenario with these settings.</summary>
-    public static string FileOf(string scenario) => $"{scenario}-best.yaml";
+    public static string FileOf(string scenario) => $"{scenario}-{CapacityReport.SuffixOf(step: null)}.yaml";
 
     /// <summary>The remedy, and the load that it allows if a restart must be survived.</summary>
     public static string Remedy(ScenarioView scenario, BestSettings best)
@@ -31,9 +31,9 @@ internal static class SettingsWords
     {
         (int before, int after) = (Count(scenario.Capacity.Experiment, NodeRole.Validator), Count(best.Experiment, NodeRole.Validator));
         int containers = Tolerance.OfQuorum(best.Experiment, LossUnit.Container);
-        string survives = containers == 0 ? "" : ", and the network still survives the loss of "
+        string survives = containers == 0 ? "" : ", which survive the loss of "
             + $"{NumberFormat.WordInside(containers)} {(containers == 1 ? "container" : "containers")}";
-        return after >= before ? "" : $"There are then {after} validators instead of {before}{survives}.";
+        return after >= before ? "" : $"That leaves {after} of {before} validators{survives}.";
     }
 
     /// <summary>Everything that the settings give up, as sentences.</summary>
@@ -42,7 +42,8 @@ internal static class SettingsWords
 
     private static int Count(ExperimentDefinition experiment, NodeRole role) => experiment.Deployment.Nodes(role).Count();
 
-    private static IEnumerable<string> Phrases(ExperimentDefinition now, ExperimentDefinition best)
+    /// <summary>One phrase for each setting in which a design differs from another.</summary>
+    public static IEnumerable<string> Phrases(ExperimentDefinition now, ExperimentDefinition best)
     {
         bool Differs<T>(Func<Container, T> figure) =>
             !now.Deployment.Containers.Select(figure).SequenceEqual(best.Deployment.Containers.Select(figure));
@@ -62,14 +63,19 @@ internal static class SettingsWords
             yield return "larger batches";
         if (now.Consensus.AppendDelay != best.Consensus.AppendDelay)
             yield return best.Consensus.AppendDelay == Duration.Zero ? "immediate replication" : "replication in larger steps";
+        if (now.Network.Window != best.Network.Window || now.Mempool.MaxBytes != best.Mempool.MaxBytes)
+            yield return "larger mempools and windows";
         if (Differs(c => c.WriteBuffer))
             yield return best.Deployment.Containers[0].WriteBuffer < now.Deployment.Containers[0].WriteBuffer ? "smaller write buffers"
                 : "larger write buffers";
     }
 
+    private static IEnumerable<int> Densities(ExperimentDefinition design, NodeRole role) =>
+        design.Deployment.Containers.Where(c => c.Role == role).Select(c => c.Nodes.Count).Distinct();
+
     private static IEnumerable<string> Nodes(ExperimentDefinition now, ExperimentDefinition best)
     {
-        NodeRole[] changed = [.. Enum.GetValues<NodeRole>().Where(role => Count(now, role) != Count(best, role))];
+        NodeRole[] changed = [.. Enum.GetValues<NodeRole>().Where(role => !Densities(now, role).SequenceEqual(Densities(best, role)))];
         if (changed.Length > 1 && best.Deployment.Containers.All(c => c.Nodes.Count == 1))
             return ["one node in each container"];
         return from role in changed

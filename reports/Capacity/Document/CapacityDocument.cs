@@ -19,7 +19,7 @@ namespace Aurigraph.Reports.Capacity.Document;
 
 /// <summary>Builds capacity.json, the machine-readable result of a capacity study. Times are in milliseconds, sizes in bytes, rates per
 /// second. Missing and non-finite numbers are null. Resources that cost nothing have no ceiling and are left out.</summary>
-public static class CapacityDocument
+public static partial class CapacityDocument
 {
     /// <summary>The value of the field "schema".</summary>
     public const string Schema = "aurigraph.sim/capacity/1";
@@ -60,10 +60,9 @@ public static class CapacityDocument
             ["liveComparison"] = live is null ? null : Of(live),
             ["confirmations"] = ConfirmationDocument.Of(study),
             ["effort"] = Of(study.Effort),
-            ["scenarios"] = List(view.Scenarios, s => Of(s.Capacity, DailyWrites.Of(s), study)),
-            ["cases"] = List(study.Cases, c => new JsonObject { ["change"] = c.Change, ["tps"] = Number(c.Tps),
-                ["bestSettingsTps"] = Number(c.BestTps), ["simulated"] = c.IsSimulated, ["remark"] = c.Remark,
-                ["file"] = c.Files is [var file, ..] ? file.Name : null }),
+            ["scenarios"] = List(view.Scenarios, s => Of(s, s.Capacity, study)),
+            ["steps"] = List(study.Steps, step => Of(step, view.Subject!)),
+            ["cases"] = List(study.Cases, row => Of(row, view.Subject!)),
             ["contrast"] = Of(study.Contrast),
             ["unfinished"] = List(study.Unfinished, s => new JsonObject { ["scenario"] = s.Experiment.Name,
                 ["estimatedKneeTps"] = Number(s.Knee?.Tps), ["basis"] = s.Knee?.BasisName }),
@@ -120,7 +119,7 @@ public static class CapacityDocument
         ["givesUp"] = List(design.GivesUp, g => JsonValue.Create(g)),
     };
 
-    private static JsonObject Of(ScenarioCapacity scenario, DailyWrites? writes, CapacityStudy study) => new()
+    private static JsonObject Of(ScenarioView view, ScenarioCapacity scenario, CapacityStudy study) => new()
     {
         ["scenario"] = scenario.Name,
         ["outcome"] = Name(scenario.Outcome),
@@ -128,6 +127,8 @@ public static class CapacityDocument
         ["kneeTps"] = scenario.Knee is { } knee
             ? new JsonObject { ["low"] = Number(knee.Low), ["mid"] = Number(knee.Mid), ["high"] = Number(knee.High) } : null,
         ["likelyTps"] = Of(scenario.Likely),
+        ["likelyOnStatedHardwareTps"] = Of(view.Error),
+        ["recoveringTps"] = Number(scenario.RecoveringTps),
         ["kneeMethod"] = KneeMethod(scenario, study),
         ["fallbackReason"] = scenario.FallbackReason,
         ["seedSpread"] = scenario.Knee is { } spread
@@ -154,8 +155,8 @@ public static class CapacityDocument
             ["fatalMs"] = Number(overload.Fatal?.Milliseconds) } : null,
         ["horizon"] = scenario.Horizon is { } horizon ? HorizonDocument.Of(horizon) : null,
         ["cheapestChange"] = scenario.CheapestChange,
-        ["bestSettings"] = scenario.Tuned is { } best ? Of(best, scenario.Name) : null,
-        ["writtenBytesPerDay"] = Of(writes),
+        ["bestSettings"] = scenario.Tuned is { } best ? Of(best, view, SettingsWords.FileOf(scenario.Name)) : null,
+        ["writtenBytesPerDay"] = Of(DailyWrites.Of(view)),
         ["claimMode"] = List(scenario.ClaimMode, s => new JsonObject { ["step"] = s.Text, ["kneeTps"] = Number(s.Knee) }),
         ["claims"] = List(study.Claims.Where(c => c.Scenario == scenario.Name), Of),
         ["curves"] = List(scenario.Curves, Of),
@@ -169,18 +170,6 @@ public static class CapacityDocument
         ["caveat"] = screen.Caveat,
         ["measurement"] = verdict.Measurement,
         ["beneath"] = verdict.Beneath,
-    };
-
-    private static JsonObject Of(BestSettings best, string scenario) => new()
-    {
-        ["sustainedTps"] = Number(best.SustainedTps),
-        ["recoveringTps"] = Number(best.RecoveringTps),
-        ["ceilingTps"] = Number(best.CeilingTps),
-        ["likelyTps"] = Of(best.Likely),
-        ["finalityP95"] = Number(best.Finality.P95),
-        ["changes"] = List(best.Changes, c => JsonValue.Create(c.Setting)),
-        ["givesUp"] = List(best.GivesUp, g => JsonValue.Create(g)),
-        ["file"] = best.ScenarioText is null ? null : SettingsWords.FileOf(scenario),
     };
 
     private static JsonObject? Of(LikelyRange? range) =>

@@ -40,6 +40,8 @@ internal sealed record GoDecision(GoVerdict Verdict, IReadOnlyList<Ground> Groun
             yield return point;
         else if (scenario.ContainerLossGapMs is null or double.PositiveInfinity)
             yield return new Ground.ContainerLoss(WasTested: scenario.ContainerLossGapMs is not null);
+        if (scenario.RecoveringTps is { } recovering && recovering < need)
+            yield return new Ground.SlowRecovery(recovering);
         if (scenario.Horizon is { Ends: [var end, ..] })
             yield return new Ground.EndsEarly(end.Seconds, end.Cause);
         if (scenario.RetryOverload is { Fatal: { } fatal })

@@ -26,6 +26,9 @@ internal abstract record Ground
     /// <summary>The planned load does not last for the horizon.</summary>
     public sealed record EndsEarly(double Seconds, string Cause) : Ground;
 
+    /// <summary>It recovers from a restart only at a lower load, which is 0 if it did at none.</summary>
+    public sealed record SlowRecovery(double Recovering) : Ground;
+
     public sealed record RetriesOverload(double OutageSeconds) : Ground;
 
     public sealed record NoPlannedRate : Ground;

@@ -60,11 +60,10 @@ internal static class CapacityPage
             Small(MemoryUse.Of(view) with { Finding = "Memory" }, "memory-use", () => MemoryUse.Draw(view)))
         { Css = "three" };
         yield return DecisionTables.Overview(view);
-        if (view.Study.Search is not null)
-        {
-            string hardware = screen.Hardware.Length > 0 ? screen.Hardware : "The study also looked for a design on other machines.";
-            yield return Answer("For the planned load:", hardware) with { Link = ("See the plan.", OtherHardware.PageName) };
-        }
+        (string, string)? plan = view.Study.Search is null ? null : ("See the plan.", OtherHardware.PageName);
+        string aside = plan is not null && StepWords.ReachTarget(view) ? "The study also looked for a design on other machines." : "";
+        if ($"{screen.Hardware} {aside}".Trim() is { Length: > 0 } hardware)
+            yield return Answer("For the planned load:", hardware) with { Link = plan };
         yield return Answer("How sure is this?", screen.Caveat);
     }
 
@@ -73,6 +72,9 @@ internal static class CapacityPage
 
     private static IEnumerable<Block> Reasons(StudyView view)
     {
+        ReportTable? way = view.Subject is { Need: > 0 } needy ? AdviceTables.Way(view, needy) : null;
+        if (way is { Rows.Count: > 0 })
+            yield return new Section(way);
         List<ReportTable> pair = [];
         if (view.Featured is { } featured && Remedies.Of(featured).ToList() is [_, ..] changes)
             pair.Add(OrderTables.Of(changes));
@@ -88,7 +90,10 @@ internal static class CapacityPage
         }
         if (pair.Count > 0)
             yield return new Section(pair.Select(table => new Box(table))) { Css = "columns" };
-        foreach (ReportTable table in new[] { DecisionTables.Settings(view), DecisionTables.Endurance(view) }.Where(t => t.Rows.Count > 0))
+        // With one scenario, the first step of its way says the same as the table of settings.
+        ReportTable[] settings = view.Scenarios.Count == 1 && way is not null ? [] : [DecisionTables.Settings(view)];
+        ReportTable[] tables = [.. settings, AdviceTables.Judged(view), DecisionTables.Endurance(view)];
+        foreach (ReportTable table in tables.Where(t => t.Rows.Count > 0))
             yield return new Section(table);
         if (CurveDrawing.Names(view) is [_, ..] curves)
             yield return new Section(curves.Select(name => Curve(view, name))) { Css = "columns curves" };

@@ -44,7 +44,7 @@ internal static class FoldedParts
     private static IEnumerable<Block> Inputs(StudyView view, ScenarioView subject)
     {
         yield return Prose.Note("This part varies all uncertain inputs together, including your own choices such as the number of "
-            + "accounts. So its ranges are wider than the likely range.");
+            + "accounts. So its ranges answer another question than those on the first screen, and need not contain them.");
         if (subject.Capacity.Inputs.Count > 0)
             yield return new Section(Figure.Of(TornadoDrawing.Of(subject)) with { Values = CapacityTables.Inputs(subject) });
         if (subject.Capacity.Drawn is { } drawn)

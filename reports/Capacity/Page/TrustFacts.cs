@@ -9,6 +9,9 @@ namespace Aurigraph.Reports.Capacity.Page;
 /// <summary>The evidence for a capacity report.</summary>
 internal static class TrustFacts
 {
+    private const string AlikeClients =
+        ". For throughput, only the designs with clients like yours count, if there are enough, so the manual’s mean can differ";
+
     public static IReadOnlyList<Fact> Of(StudyView view)
     {
         CapacityReportOptions options = view.Options;
@@ -22,7 +25,7 @@ internal static class TrustFacts
             new("Trace hash", view.Study.TraceHash.Length > 0 ? view.Study.TraceHash : "none") { IsCode = true },
             new("Made with", $"{view.Study.Version} on {NumberFormat.Plural(view.Study.Environment.Cores, "core")}"),
             .. view.Study.Scenarios.Select(s => s.Ledger).FirstOrDefault(l => l is not null) is { } ledger
-                ? [new("Mean error of predictions", LedgerWords.Errors(ledger)) { IsWide = true }] : Array.Empty<Fact>(),
+                ? [new("Mean error of predictions", LedgerWords.Errors(ledger) + AlikeClients) { IsWide = true }] : Array.Empty<Fact>(),
             new("Replay", view.Study.ReplayCommand) { IsCode = true, IsWide = true },
         ];
     }

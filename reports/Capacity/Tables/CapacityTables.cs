@@ -57,7 +57,7 @@ internal static class CapacityTables
         : $"Intervals contain 90 % of {NumberFormat.Plural(view.Study.Seeds.Count, "seed")} with costs that vary within their uncertainty",
         [new("Claim", ColumnKind.Head), new("Scenario"), new("Claimed", ColumnKind.Number), new("Projected", ColumnKind.Strong),
          new("Interval", ColumnKind.Number), new("Verdict", ColumnKind.Verdict), new("Why"), new("Source")],
-        [.. view.OwnClaims.Take(RowsMax).Select(c => new[] { c.Text, ScenarioLabel.Long(c.Scenario), c.Claimed, c.Projected, c.Interval,
+        [.. view.OwnClaims.Select(c => new[] { c.Text, ScenarioLabel.Long(c.Scenario), c.Claimed, c.Projected, c.Interval,
             ClaimRow.Word(c.Outcome), c.Why, view.Titles(c.Source) })])
     { Note = ClaimsLeft(view) };
 
@@ -192,9 +192,10 @@ internal static class CapacityTables
     private static string ClaimsLeft(StudyView view)
     {
         int general = view.Claims.Count - view.OwnClaims.Count;
-        string left = Left(view.OwnClaims.Count, "claims.csv");
-        return general == 0 ? left
-            : $"{left}{(left.Length > 0 ? " " : "")}{NumberFormat.Plural(general, "verdict")} on claims about any network: claims.csv.";
+        int open = view.OwnClaims.Count(claim => claim.Outcome == ClaimOutcome.NotJudged);
+        string uncounted = open == 0 ? "" : $"The title leaves out {NumberFormat.Plural(open, "claim")} that could not be judged.";
+        return general == 0 ? uncounted
+            : $"{uncounted} {NumberFormat.Plural(general, "verdict")} on claims about any network: claims.csv.".TrimStart();
     }
 
     private static string Left(int count, string file) =>

@@ -17,25 +17,25 @@ internal static class DecisionTables
     public static ReportTable Overview(StudyView view) => new("overview", "", "",
         [new("Scenario", ColumnKind.Head), new("Nodes", ColumnKind.Number), new("Cores", ColumnKind.Number),
          new("Roll out?", ColumnKind.Verdict), new("Planned TPS", ColumnKind.Number), new("TPS as written", ColumnKind.Strong),
-         new("Likely range", ColumnKind.Number), new("TPS at best", ColumnKind.Strong), new("Finality p95", ColumnKind.Number),
-         new("Archive per day", ColumnKind.Number)],
+         new("Model’s error", ColumnKind.Number), new("Finality p95", ColumnKind.Number), new("Archive per day", ColumnKind.Number),
+         new("TPS at best", ColumnKind.Strong)],
         [.. view.Scenarios.Select(s => new[]
         {
             s.Label, NumberFormat.Count(s.Nodes), NumberFormat.Number(s.Cores), CapacityTables.Go(s.Decision.Verdict), Planned(s),
-            Written(s), Likely(s), Best(s), NumberFormat.Milliseconds(s.Capacity.AtSeventyPercent?.Result.Finality.P95),
-            Size(DailyWrites.Of(s)?.Archive),
+            Written(s), Error(s), NumberFormat.Milliseconds(s.Capacity.AtSeventyPercent?.Result.Finality.P95),
+            Size(DailyWrites.Of(s)?.Archive), Best(s),
         })])
     {
-        Note = "TPS are transactions per second. “As written” means with the settings of the scenario file. The likely range (90 %) "
-            + "covers the error of the model and what is unknown about the hardware. Finality p95 is the time within which 95 % of the "
-            + "transactions are final. It is given for 70 % of the TPS as written.",
+        Note = "TPS are transactions per second. All columns but the last are for the settings of the scenario file. On the assumed "
+            + "hardware, nine in ten measurements should lie within the model’s error. Finality p95 is the time within which 95 % of "
+            + "the transactions are final, at 70 % of the TPS as written.",
     };
 
     /// <summary>The columns of <see cref="Overview"/> that fit a terminal of 80 characters.</summary>
     public static ReportTable Brief(StudyView view) => ReportTable.Of(
         [new("scenario"), new("roll out?"), new("planned", ColumnKind.Number), new("as written", ColumnKind.Number),
-         new("likely range", ColumnKind.Number), new("at best", ColumnKind.Number)],
-        view.Scenarios.Select(s => new[] { s.Label, CapacityTables.Go(s.Decision.Verdict), Planned(s), Written(s), Likely(s), Best(s) }));
+         new("model's error", ColumnKind.Number), new("at best", ColumnKind.Number)],
+        view.Scenarios.Select(s => new[] { s.Label, CapacityTables.Go(s.Decision.Verdict), Planned(s), Written(s), Error(s), Best(s) }));
 
     /// <summary>The differences between two scenarios that have the largest effects.</summary>
     public static ReportTable Contrast(ScenarioContrast contrast)
@@ -58,6 +58,7 @@ internal static class DecisionTables
         IReadOnlyList<StudyCase> cases = view.Study.Cases;
         IEnumerable<string> notes =
         [
+            Assumptions.Workload(subject.Capacity.Experiment),
             "To simulate a case of your own, add --what-if to the command, with disk=nvme, cores=8, accounts=50M or any scenario key.",
             .. cases.Where(row => row.Remark.Length > 0).Select(CaseWords.Sentence),
             subject.Capacity.Tuned is null ? "" : "The best settings are those for the stated case; other cases may have better ones.",
@@ -78,7 +79,7 @@ internal static class DecisionTables
     /// <summary>The best settings of each scenario that has some.</summary>
     public static ReportTable Settings(StudyView view) => new("settings", "The best that the same hardware can do",
         "Each load was confirmed with a second seed. The files are beside this report, and have the load that recovers from a restart",
-        [new("Scenario", ColumnKind.Head), new("TPS", ColumnKind.Strong), new("Likely range", ColumnKind.Number),
+        [new("Scenario", ColumnKind.Head), new("TPS", ColumnKind.Strong), new("Model’s error", ColumnKind.Number),
          new("Recovers at", ColumnKind.Number), new("Finality p95", ColumnKind.Number), new("Settings"), new("What you give up"),
          new("File", ColumnKind.Code)],
         [.. view.Scenarios.Where(s => s.Capacity.Tuned is not null).Select(s => SettingsRow(s, s.Capacity.Tuned!))]);
@@ -88,6 +89,7 @@ internal static class DecisionTables
         "As written, at the planned load or else at the highest sustained one. Writes are calculated for one node and one day",
         [new("Scenario", ColumnKind.Head), new("A validator writes", ColumnKind.Number), new("A business node writes", ColumnKind.Number),
          new("An archive grows by", ColumnKind.Number), new("Room on disk"), new("Pause if a container dies", ColumnKind.Number),
+         new("Recovers from a restart at", ColumnKind.Number),
          .. HasRetries(view) ? [new TableColumn("Lasting overload by retries")] : Array.Empty<TableColumn>()],
         [.. view.WithKnee.Select(s => EnduranceRow(s, HasRetries(view)))])
     { Note = "Only archives keep growing. A validator trims its log, and every node overwrites old balances." };
@@ -96,8 +98,7 @@ internal static class DecisionTables
 
     private static string[] SettingsRow(ScenarioView scenario, BestSettings best) =>
     [
-        scenario.Label, Best(scenario), best.Likely is { } likely ? LoadWords.Range(likely.Low, likely.High) : NumberFormat.Nothing,
-        best.RecoveringTps is > 0 and double recovering ? NumberFormat.Count(recovering) : NumberFormat.Nothing,
+        scenario.Label, Best(scenario), scenario.AtBest is { } judged ? Error(judged) : NumberFormat.Nothing, Recovering(best.Judged),
         NumberFormat.Milliseconds(best.Finality.P95), $"{CapacityWords.Capital(SettingsWords.Changes(scenario, best))}.",
         SettingsWords.GivesUp(best), best.ScenarioText is null ? "" : SettingsWords.FileOf(scenario.Capacity.Name),
     ];
@@ -109,11 +110,20 @@ internal static class DecisionTables
         return
         [
             scenario.Label, Size(writes?.Validator), Size(writes?.Business), Size(writes?.Archive), Room(scenario.Capacity),
-            CapacityWords.Gap(scenario.Capacity), .. withRetries ? [retries] : Array.Empty<string>(),
+            CapacityWords.Gap(scenario.Capacity), Recovering(scenario.Capacity), .. withRetries ? [retries] : Array.Empty<string>(),
         ];
     }
 
-    private static string Room(ScenarioCapacity scenario)
+    /// <summary>The load that recovers from a restart.</summary>
+    public static string Recovering(ScenarioCapacity? design) => design?.RecoveringTps switch
+    {
+        null => "not tested",
+        > 0 and double tps => NumberFormat.Count(tps),
+        _ => "no load",
+    };
+
+    /// <summary>When a disk of a design is full.</summary>
+    public static string Room(ScenarioCapacity scenario)
     {
         if (scenario.Horizon is not { Disks: [var fullest, ..] } horizon)
             return NumberFormat.Nothing;
@@ -141,11 +151,13 @@ internal static class DecisionTables
         _ => CapacityWords.Outcome(scenario.Capacity.Outcome),
     };
 
-    private static string Likely(ScenarioView scenario) =>
-        scenario.Likely is { } likely ? LoadWords.Range(likely.Low, likely.High) : NumberFormat.Nothing;
+    /// <summary>The range of the model's error around a knee.</summary>
+    public static string Error(ScenarioView scenario) =>
+        scenario.Error is { } range ? LoadWords.Range(range.Low, range.High) : NumberFormat.Nothing;
 
     private static string Best(ScenarioView scenario) =>
         scenario.Capacity.Tuned is { } best ? NumberFormat.Count(best.SustainedTps) : NumberFormat.Nothing;
 
-    private static string Size(double? bytes) => bytes > 0 ? NumberFormat.DiskSize(bytes.Value) : NumberFormat.Nothing;
+    /// <summary>Bytes on disk, or a dash for none.</summary>
+    public static string Size(double? bytes) => bytes > 0 ? NumberFormat.DiskSize(bytes.Value) : NumberFormat.Nothing;
 }

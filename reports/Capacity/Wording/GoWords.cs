@@ -10,8 +10,9 @@ internal static class GoWords
     /// <summary>The rule as stated in the report.</summary>
     public const string Rule =
         "“Go” means that even the low end of the likely range reaches the planned load, that every container has 10 % of its memory "
-        + "left, that all nodes keep up until the horizon, and that commits go on after any one container or host is lost. “Go if” means "
-        + "that the prediction reaches the planned load, but one of those conditions is not met or was not tested. Otherwise it is “no”.";
+        + "left, that all nodes keep up until the horizon and catch up after a restart, and that commits go on after any one container "
+        + "or host is lost. “Go if” means that the prediction reaches the planned load, but one of those conditions is not met or was "
+        + "not tested. Otherwise it is “no”.";
 
     /// <summary>The conditions, or the reason against the scenario; without a full stop.</summary>
     public static string Reason(GoDecision decision, ScenarioCapacity scenario)
@@ -35,6 +36,9 @@ internal static class GoWords
             Ground.ContainerLoss { WasTested: true } => "if no validator container is ever lost: finality did not return",
             Ground.ContainerLoss => "if finality returns after the loss of a container: that was not tested",
             Ground.SinglePoint g => $"if no {g.Unit} is ever lost: {g.Cause}",
+            Ground.SlowRecovery { Recovering: > 0 } g =>
+                $"if the load can drop to {NumberFormat.Short(g.Recovering)} after a restart: above that, it does not recover in time",
+            Ground.SlowRecovery => "if no validator ever restarts: it did not recover at any load that was tried",
             Ground.EndsEarly g => $"if the load need last only {NumberFormat.Span(g.Seconds)}: then {g.Cause}",
             Ground.RetriesOverload g => $"if no outage lasts {NumberFormat.Span(g.OutageSeconds)}: retries then keep it overloaded",
             Ground.NoPlannedRate => "if this is enough: the scenario plans no rate",

@@ -24,9 +24,10 @@ internal static class MethodNotes
                     + $"{NumberFormat.Span(study.Effort.VirtualSeconds)} of virtual time in {NumberFormat.Span(study.Effort.Seconds)}, "
                     + $"{NumberFormat.Plural(study.Effort.Jobs, "simulation")} in parallel."),
             ("Likely range", "The unknown costs, such as the speed of a disk, are sampled 64 times. Each sample moves the prediction "
-                + "as far as it moves the lowest calculated ceiling. The error that the model had in live runs is added."),
+                + "as far as it moves the lowest calculated ceiling. The error that the model had in live runs is added. The verdict "
+                + "uses this range. The column “Model’s error” is the same range with disks, NICs and hosts as stated."),
             ("Best settings", "Formulas rank the combinations of nodes per container, place of the balances, caches, buffers, batches and "
-                + "dissemination. Up to ten of them are simulated, and a second seed confirms the best."),
+                + "dissemination. Up to ten of them are simulated, and the best is judged like a scenario, with a second seed."),
             ("Interval over all inputs", (view.Subject is { Capacity.Drawn: { } drawn } ? DrawnWords.Method(drawn)
                 : "Each seed is simulated with a random sample of the uncertain costs. The interval runs from the 5th to the 95th "
                     + "percentile of the knees.")

@@ -4,12 +4,17 @@ using Aurigraph.Units;
 
 namespace Aurigraph.Scenarios.Advice;
 
-/// <summary>Warns of containers whose memory is full, or nearly full, before the first transaction.</summary>
+/// <summary>Warns of containers whose memory is full, or nearly full, before the first transaction, and of accounts that lose
+/// their size in memory.</summary>
 internal static class MemoryAdvice
 {
     /// <summary>Adds these warnings, one for each group of equal containers.</summary>
     public static void Give(ExperimentDefinition experiment, WarningList warnings)
     {
+        StorageSettings storage = experiment.Storage;
+        warnings.When(!storage.IsOnDisk && storage.AccountSize > StorageSettings.UsualAccountSize, "memory.balances-only",
+            $"Accounts have {NumberFormat.Bytes(storage.AccountSize)}, but in memory a node holds only their balances of 8 bytes. "
+            + "No transaction reads or writes the rest; to simulate that, keep the state on disk.");
         foreach (IGrouping<(NodeRole, long, long), Container> same in experiment.Deployment.Containers.GroupBy(c => (c.Role,
             c.FixedMemory.Bytes, c.Memory.Bytes)))
         {

@@ -26,9 +26,9 @@ public sealed class DecisionTests
         CapacityReport.Of(Tuned).Verdict);
 
     [Theory]
-    [InlineData("a fast processor (AMD EPYC) and accounts of 8 bytes in memory", "storage.state=memory", "costs=unknown-disk")]
+    [InlineData("a fast processor (AMD EPYC) and transactions that use only the balance of an account", "storage.state=memory", "costs=unknown-disk")]
     [InlineData("a fast processor (AMD EPYC)", "costs=reference-0.3.0")]
-    [InlineData("accounts of 8 bytes in memory", "storage.state=memory", "costs.machine=mine")]
+    [InlineData("transactions that use only the balance of an account", "storage.state=memory", "costs.machine=mine")]
     [InlineData(null, "costs=reference", "machine.coreSpeed=0.5")]
     [InlineData(null, "costs=skylake-2ghz")]
     public void The_caveat_says_what_the_figures_at_best_assume_where_that_is_true(string? assumed, params string[] changes)

@@ -2,6 +2,7 @@ using Aurigraph.Capacity.Draws;
 using Aurigraph.Capacity.Planning;
 using Aurigraph.Capacity.Search;
 using Aurigraph.Capacity.Study;
+using Aurigraph.Experiment;
 using Aurigraph.Measurement;
 using Aurigraph.Reports.Capacity.Decision;
 using Aurigraph.Runs;
@@ -91,9 +92,12 @@ public sealed class BestSettingsTests
         // The contract allows 1,000 TPS. At 980, a backlog of three seconds would take minutes to execute.
         LoadedScenario design = Load("deployment.containers[0].nodes=1", "storage.state=memory", "batching.maxDelay=80ms",
             "costs.diskBandwidth=1GB/s", "deployment.containers[1].cores=2", "workload.mix=[{name: call, share: 100%, cpu: 1ms}]");
-        var trial = new RestartTrial(new SimulatedProbes(1, null), []);
+        ExperimentDefinition planned = DesignFile.Changed(design, [FormattableString.Invariant($"workload.stages[0].rate={tps}/s")])!.Experiment;
 
-        Assert.InRange(await trial.LoadAsync(design.Experiment, tps, CancellationToken.None), least, most);
+        ScenarioCapacity judged = await new DesignJudge(new SimulatedProbes(1, null), Settings with { Conditions = [] }, planned, new ProbeLog())
+            .JudgeAsync(CancellationToken.None);
+
+        Assert.InRange(judged.RecoveringTps!.Value, least, most);
     }
 
     [Fact]
@@ -109,8 +113,8 @@ public sealed class BestSettingsTests
         RunResult run = Simulator.Run(new LoadedScenario("best", [], written.Experiment!, written), null, null, CancellationToken.None).Result;
 
         Assert.True(best.SustainedTps > 5 * study.Scenarios[0].Knee!.Mid, $"{best.SustainedTps}");
-        Assert.InRange(run.Throughput.CommittedTps / best.RecoveringTps!.Value, 0.99, 1.01);
-        Assert.Contains(RestartTrial.CaughtUp, written.Experiment!.Thresholds);
+        Assert.InRange(run.Throughput.CommittedTps / best.RecommendedTps, 0.99, 1.01);
+        Assert.Contains(best.Judged!.CaughtUp, written.Experiment!.Thresholds);
         Assert.InRange(run.Finality.P95!.Value, 1, 200);
         Assert.Equal(["costs.diskBandwidth"], study.Contrast!.Changes[0].Keys);
         Assert.InRange(study.Contrast.Changes[0].Gain, 0.6, 1.3);

@@ -25,9 +25,12 @@ public sealed record LatencyFloor(
     /// <summary>From submission until the admitting node knows that the transaction is final, without the wait for the batch.</summary>
     public double WithoutBatching => Client + Admission + Closing + InFlight;
 
+    /// <summary>The calls that can hold up other transactions.</summary>
+    internal LongCalls Calls { get; init; } = LongCalls.None;
+
     /// <summary>The lower bound for a quantile of finality. The transactions of a batch arrive evenly over its age.</summary>
     /// <param name="share">The quantile, 0 to 1, for example 0.95.</param>
-    public double Finality(double share) => WithoutBatching + (Batching * share);
+    public double Finality(double share) => Math.Max(WithoutBatching + (Batching * share), Calls.Wait(share));
 
     /// <summary>Computes the bound for an experiment.</summary>
     /// <param name="experiment">The experiment.</param>
@@ -35,5 +38,6 @@ public sealed record LatencyFloor(
     public static LatencyFloor Of(ExperimentDefinition experiment, double tps) =>
         Of(new Layout(experiment, Layout.LeaderKinds(experiment)[0]), tps);
 
-    internal static LatencyFloor Of(Layout layout, double tps) => new LatencyFloorModel(layout, tps).Floor();
+    internal static LatencyFloor Of(Layout layout, double tps) =>
+        new LatencyFloorModel(layout, tps).Floor() with { Calls = LongCalls.Of(layout.Experiment, tps) };
 }

@@ -54,6 +54,9 @@ public sealed record VolumeType(string Name, double PricePerGiB)
     /// <summary>Latency of a durable write in seconds. The guess is that of flash behind a network.</summary>
     public Rated SyncSeconds { get; init; } = Rated.Guess(2e-3);
 
+    /// <summary>The most bytes that one machine can attach of this kind.</summary>
+    public double AttachedBytesMax => AttachedMax * GiBMax * GiB;
+
     private Rated Fastest => (PricePerMiBs, IncludedMiBs, MiBsMax) switch
     {
         (null, > 0, _) => Rated.Exact(IncludedMiBs),

@@ -38,6 +38,19 @@ internal sealed class StoredGrowth(ExperimentDefinition experiment, SteadyPace p
             + ((1 - accounts.Existing) * Touched.Among(pace.Tps * seconds * experiment.Costs.StoreReadsPerTransaction) / accounts.Count);
     }
 
+    /// <summary>Bytes of the state of one node on disk. A node with balances in memory stores only those, but the user's accounts keep
+    /// their stated size. So the rest of each account needs room too, although no transaction reads it.</summary>
+    /// <param name="experiment">The scenario.</param>
+    /// <param name="container">The container of the node.</param>
+    /// <param name="existing">The part of the accounts that exists, from 0 to 1.</param>
+    public static double State(ExperimentDefinition experiment, Container container, double existing)
+    {
+        StorageSettings storage = experiment.Storage;
+        bool keepsRest = storage is { IsOnDisk: false, Engine: not StateEngine.Memory } && container.Role != NodeRole.Slim;
+        double rest = keepsRest ? Math.Max(0, storage.AccountSize - sizeof(long)) * experiment.Workload.Accounts.Count * existing : 0;
+        return DiskFootprint.State(experiment, container, existing) + rest;
+    }
+
     /// <summary>What a disk holds.</summary>
     public DiskOutlook On(DiskRoom disk, double seconds)
     {
@@ -46,7 +59,7 @@ internal sealed class StoredGrowth(ExperimentDefinition experiment, SteadyPace p
         double archive = Archive(seconds);
         return new DiskOutlook(disk.Owner, disk.Size?.Bytes,
             disk.Containers.Sum(c => c.Nodes.Count * (c.Role == NodeRole.Validator ? log : DiskFootprint.SegmentBytes)),
-            disk.Containers.Sum(c => c.Nodes.Count * DiskFootprint.State(experiment, c, existing)),
+            disk.Containers.Sum(c => c.Nodes.Count * State(experiment, c, existing)),
             disk.Containers.Where(DiskFootprint.Archives).Sum(c => c.Nodes.Count * archive)) { SizeKey = disk.SizeKey };
     }
 

@@ -25,7 +25,7 @@ internal static class Gateways
     /// then it joins their hosts.</summary>
     /// <param name="design">The design.</param>
     /// <param name="space">The scenario and the rules.</param>
-    /// <param name="tps">The load, transactions per second.</param>
+    /// <param name="tps">The load with the margin of the design, transactions per second.</param>
     public static Design AddTo(Design design, DesignSpace space, double tps)
     {
         int wanted = space.Rules.Fixes("deployment.infrastructure") ? 0 : space.Rules.Survive is null ? 1 : 2;
@@ -33,7 +33,7 @@ internal static class Gateways
         for (int count = design.Experiment.Deployment.Gateways.Count; count < wanted; count++)
         {
             Container beside = FreeSite(design.Experiment, space.Rules.Survive ?? LossUnit.Host);
-            design = design.With(e => joinsHosts ? Joining(e, beside.Host!, tps) : WithMachine(e, beside, space, tps));
+            design = design.With(e => joinsHosts ? Joining(e, beside.Host!, Unreserved(space, tps)) : WithMachine(e, beside, space, tps));
         }
         return design;
     }
@@ -53,6 +53,15 @@ internal static class Gateways
         return (ClientTraffic.Of(experiment) is { } sent ? sent.BytesIn(tps) + sent.BytesOut(tps) : tps * experiment.TransactionBytes)
             + (QueryTraffic.Of(experiment) is { } asked ? asked.BytesIn(queries) + asked.BytesOut(queries) : 0);
     }
+
+    /// <summary>The cores that a host needs for a service. Those of a gateway already include its reserve.</summary>
+    public static double CoresOfHost(Reservation service, PlanRules rules) =>
+        service.Name == ClientTraffic.GatewayName ? service.Cores : service.Cores / rules.UtilisationMax;
+
+    /// <summary>The load to which a gateway adds its reserve. That reserve takes the place of the design's margin, unless the margin is
+    /// larger.</summary>
+    private static double Unreserved(DesignSpace space, double tpsWithMargin) =>
+        Math.Max(space.Target.Tps, tpsWithMargin / SearchConstants.GatewayReserve);
 
     /// <summary>In tenths of a core, and at least one tenth.</summary>
     private static double CoresFor(ExperimentDefinition experiment, double tps) =>
@@ -79,7 +88,7 @@ internal static class Gateways
     {
         Deployment deployment = design.Deployment;
         string id = Placement.FreeNames(deployment, "gateway").First();
-        Reservation[] all = Services(design, id, tps);
+        Reservation[] all = Services(design, id, Unreserved(space, tps));
         Reservation[] services = [all[0], .. all[1..].ExceptBy(deployment.Infrastructure.Select(r => r.Name), r => r.Name)];
         double passed = BytesPerSecond(design, tps);
         var host = new Host
@@ -88,7 +97,7 @@ internal static class Gateways
             Organisation = site.Organisation,
             Region = site.Region,
             Zone = site.Zone,
-            Cores = (int)Math.Ceiling(all.Sum(service => service.Cores) / space.Rules.UtilisationMax),
+            Cores = (int)Math.Ceiling(all.Sum(service => CoresOfHost(service, space.Rules))),
             Memory = ContainerSizes.Memory(all.Sum(service => service.Memory.Bytes)),
             Nic = space.Parts.Nics.Select(nic => nic.Bandwidth).FirstOrDefault(nic => nic.BytesPerSecond >= passed, new Bandwidth(passed)),
         };

@@ -32,7 +32,7 @@ internal sealed class MachineNeed
     private MachineNeed(BilledMachine[] hosts, Design placed, PlanRules rules, Func<Container, double> busyCores)
     {
         (_hosts, _placed, _rules, _list) = (hosts, placed, rules, rules.Machines!);
-        _cores = new CoreShares([.. hosts.Select(host => (host.Containers, ServicesOf(host).Sum(s => s.Cores) / rules.UtilisationMax))],
+        _cores = new CoreShares([.. hosts.Select(host => (host.Containers, ServicesOf(host).Sum(s => Gateways.CoresOfHost(s, rules))))],
             busyCores, container => IsFixed(container, "cores"));
         _memoryBytes = hosts.Max(host => host.Containers.Sum(c => c.Memory.Bytes) + ServicesOf(host).Sum(s => s.Memory.Bytes));
     }

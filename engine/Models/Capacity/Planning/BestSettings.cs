@@ -1,4 +1,5 @@
 using Aurigraph.Capacity.Draws;
+using Aurigraph.Capacity.Study;
 using Aurigraph.Experiment;
 using Aurigraph.Measurement;
 
@@ -17,12 +18,11 @@ public sealed record BestSettings(IReadOnlyList<PlanChange> Changes, double Ceil
     /// <summary>Finality at <see cref="SustainedTps"/>.</summary>
     public required Distribution Finality { get; init; }
 
-    /// <summary>The load at which they passed a <see cref="RestartTrial"/>, transactions per second; at most the planned load. It is 0 if
-    /// they passed at no load, and null if they were not tried.</summary>
-    public double? RecoveringTps { get; init; }
+    /// <summary>What the <see cref="Search.DesignJudge"/> found for them; null if they were not judged.</summary>
+    public ScenarioCapacity? Judged { get; init; }
 
-    /// <summary>The load that can be recommended, transactions per second.</summary>
-    public double RecommendedTps => RecoveringTps ?? SustainedTps;
+    /// <summary>The load that can be recommended because it recovers from a restart, transactions per second; 0 if none does.</summary>
+    public double RecommendedTps => Judged?.RecoveringTps ?? SustainedTps;
 
     /// <summary>What the settings give up against the scenario, one clause each.</summary>
     public IReadOnlyList<string> GivesUp { get; init; } = [];
@@ -32,4 +32,8 @@ public sealed record BestSettings(IReadOnlyList<PlanChange> Changes, double Ceil
 
     /// <summary>The text of a scenario with these settings; null if none was written.</summary>
     public string? ScenarioText { get; init; }
+
+    /// <summary>These settings, with what they give up against a scenario.</summary>
+    public BestSettings ComparedWith(ExperimentDefinition scenario) =>
+        this with { GivesUp = [.. GivenUp.Between(scenario, Experiment).Select(loss => loss.Text)] };
 }

@@ -131,7 +131,7 @@ internal sealed class ContainerSizes(DesignSpace space, Shortage shortage)
         needed <= cores ? cores : Math.Max(cores, Math.Min(space.Parts.CoresMax, Math.Ceiling(needed * (1 - 1e-9))));
 
     /// <summary>A generous estimate: memory is cheap, and a container that exceeds its limit dies.</summary>
-    private double Needed(ExperimentDefinition experiment, Container container)
+    public double Needed(ExperimentDefinition experiment, Container container)
     {
         double size = experiment.TransactionBytes;
         int origins = Math.Max(1, experiment.Deployment.Nodes(experiment.Workload.SubmitTo).Count());

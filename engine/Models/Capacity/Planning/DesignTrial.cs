@@ -79,7 +79,7 @@ public sealed record DesignTrial(
         SteadyRun run = await Run(Warmup, first).ConfigureAwait(false);
         if (SteadyState.Judge(run.Experiment, run.Result, Slack) is { IsDoubtful: true } or { Outcome: SteadyOutcome.Unsettled }
             || MayFailByChance(run.Experiment, run.Result))
-            run = await Run(Warmup * 2L, first + (Window * 2L)).ConfigureAwait(false);
+            run = await Run(Warmup * 2L, LoadProbe.WholePeriods(design, first + (Window * 2L))).ConfigureAwait(false);
         string? failure = FailureOf(run.Experiment, run.Result);
         HorizonVerdict? horizon = failure is not null ? null
             : Horizons.Horizon.Judge(run.Experiment, run.Result, rules.Horizon ?? Horizons.Horizon.DefaultFor(design));
@@ -103,6 +103,21 @@ public sealed record DesignTrial(
         };
     }
 
+    /// <summary>The trial, which also fails if the design does not recover from a restart of its leader at the target.</summary>
+    /// <param name="runner">Runs the simulations.</param>
+    /// <param name="target">The target.</param>
+    /// <param name="highest">The design's highest load, transactions per second; above 0.</param>
+    /// <param name="cancellation">Cancels the runs.</param>
+    /// <exception cref="OperationCanceledException">The runs were cancelled.</exception>
+    public async Task<DesignTrial> WithRestartAsync(IProbeRunner runner, PlanTarget target, double highest, CancellationToken cancellation)
+    {
+        if (!IsConfirmed || !RestartTrial.Suits(Experiment))
+            return this;
+        string? failed = await new RestartTrial(runner, target.Conditions, Experiment, highest, Result)
+            .FailureAsync(target.Tps, cancellation).ConfigureAwait(false);
+        return failed is null ? this : this with { Failure = $"it does not recover from a restart of its leader ({failed} fails)" };
+    }
+
     /// <summary>A run that is shorter than the interval of whole checkpoints would write none. Checkpoints of changes that outlast their
     /// interval grow, and large write buffers hide for a while that they never catch up, so the run has time to fill them twice.</summary>
     internal static Duration FirstWindow(ExperimentDefinition design, double tps)
@@ -112,7 +127,7 @@ public sealed record DesignTrial(
             .Where(store => store.HasStore && store.CheckpointNs(design.Costs.Node, tps * interval.Seconds) > interval.Nanoseconds)
             .Select(store => 2 * store.CheckpointTransactionsMax / tps).DefaultIfEmpty().Max();
         double seconds = Math.Max(2 * filling, design.Storage.CheckpointInterval?.Seconds ?? 0);
-        return Duration.FromSeconds(Math.Clamp(Math.Ceiling(seconds), Window.Seconds, 60));
+        return LoadProbe.WholePeriods(design, Duration.FromSeconds(Math.Clamp(Math.Ceiling(seconds), Window.Seconds, 60)));
     }
 
     internal static string? FailureOf(ExperimentDefinition experiment, RunResult result) =>

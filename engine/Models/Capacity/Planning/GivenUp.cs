@@ -37,7 +37,8 @@ internal static class GivenUp
         if (now.Deployment.Hosts.Any(h => h.Address is not null) && design.Deployment.Hosts.Any(h => h.Address is null))
             yield return ("the addresses and ranges of your hosts must be stated again", 0);
         if (now.Storage.IsOnDisk && !design.Storage.IsOnDisk)
-            yield return ("all balances must fit into the memory of each node", Usual);
+            yield return ("all balances must fit into the memory of each node, and transactions can use only the balance of an account",
+                Usual);
         if (design.Storage is { WritesWholeCheckpoints: true, CheckpointInterval: { } interval } && !now.Storage.WritesWholeCheckpoints)
             yield return ($"a node that restarts replays up to {Figures.Time(interval.Seconds)} of the log", Usual);
         (int business, int kept) = (now.Deployment.Nodes(NodeRole.Business).Count(), design.Deployment.Nodes(NodeRole.Business).Count());

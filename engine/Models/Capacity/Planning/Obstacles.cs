@@ -41,7 +41,8 @@ internal static class Obstacles
         {
             if (floor.Finality(share) * stretch <= seconds)
                 continue;
-            string formula = $"{expression}: {Explain(floor, share)} = {Figures.Time(floor.Finality(share))} without queueing";
+            string formula = floor.Calls.Wait(share) >= floor.Finality(share) ? $"{expression}: {floor.Calls.Explain(share)}"
+                : $"{expression}: {Explain(floor, share)} = {Figures.Time(floor.Finality(share))} without queueing";
             return new PlanObstacle("finality", "finality", 0, formula) { Slower = Slower(target, floor.Finality(share)) };
         }
         return null;

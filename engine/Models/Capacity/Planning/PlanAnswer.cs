@@ -10,6 +10,9 @@ public sealed record PlanAnswer
     /// <summary>The scenario as it is.</summary>
     public required ExperimentDefinition Scenario { get; init; }
 
+    /// <summary>How <see cref="Scenario"/> differs from the user's, which left these keys open; empty if it is the user's.</summary>
+    public IReadOnlyList<PlanChange> Assumed { get; init; } = [];
+
     /// <summary>The rules of the search.</summary>
     public required PlanRules Rules { get; init; }
 

@@ -9,6 +9,13 @@ public sealed record PlanChange(string Path, string From, string To)
     /// <summary>The change as an argument of <c>--set</c>.</summary>
     public string Setting => $"{Path}={To}";
 
+    /// <summary>Changes that are made one after another, as one for each key that ends with another value.</summary>
+    public static IReadOnlyList<PlanChange> Joined(IEnumerable<PlanChange> changes) =>
+    [
+        .. changes.GroupBy(change => change.Path, (_, same) => same.Last() with { From = same.First().From })
+            .Where(change => change.From != change.To),
+    ];
+
     /// <inheritdoc/>
     public override string ToString() => $"{Path}: {From} -> {To}";
 }

@@ -18,6 +18,9 @@ internal static class SettingsOptions
 
     private static readonly int[] BatchDelaysMs = [1, 2, 5, 10, 20, 50];
 
+    /// <summary>An axis for how much may be under way: in the mempools, and on each connection.</summary>
+    public static Func<Design, Design>[] Windows { get; } = [design => design, Wider(2), Wider(4)];
+
     /// <summary>The axes for a scenario.</summary>
     /// <param name="scenario">The scenario.</param>
     /// <param name="limitsFinality">Whether the service level limits finality. If not, no option lets a transaction wait longer.</param>
@@ -40,6 +43,16 @@ internal static class SettingsOptions
     }
 
     private static Func<Design, Design> Set(Func<ExperimentDefinition, ExperimentDefinition> change) => design => design.With(change);
+
+    private static Func<Design, Design> Wider(long factor) => Set(e => e with
+    {
+        Network = e.Network with { Window = e.Network.Window * factor },
+        Mempool = e.Mempool with
+        {
+            MaxBytes = e.Mempool.MaxBytes * factor,
+            MaxTransactions = (int)Math.Min(int.MaxValue, e.Mempool.MaxTransactions * factor),
+        },
+    });
 
     private static ExperimentDefinition WithThreadForEachCore(ExperimentDefinition design) => design with
     {

@@ -1,12 +1,14 @@
 using Aurigraph.Capacity.Search;
 using Aurigraph.Capacity.Study;
 using Aurigraph.Experiment;
+using Aurigraph.Units;
 
 namespace Aurigraph.Capacity.Planning;
 
 /// <summary>Finds the <see cref="BestSettings"/> of a scenario. Formulas propose candidates, and the most promising one has its knee
 /// measured. The others then challenge it: each is offered a little more than that knee, and takes its place if it sustains that load.
-/// A run with another seed confirms the winner. If that lowers its load clearly, the others may challenge it once more.</summary>
+/// The <see cref="DesignJudge"/> gives the winner its figures, with another seed. If that lowers its load clearly, the others may
+/// challenge it once more.</summary>
 /// <param name="runner">Runs the simulations.</param>
 /// <param name="serviceLevel">The conditions that a load must meet.</param>
 /// <param name="read">Reads the scenario with some changes, so that a written file means what was simulated. Returns null if the changes
@@ -18,18 +20,35 @@ public sealed class SettingsSearch(
     private const double GainMin = 1.08;
 
     /// <summary>A challenger must beat the best candidate by this factor.</summary>
-    private const double Lead = SettingsJudge.Step;
+    private const double Lead = 1.07;
+
+    /// <summary>A finer search among candidates would gain less than seeds differ.</summary>
+    private const double Resolution = 1.05;
 
     /// <summary>A knee is seldom above this share of its ceiling.</summary>
     private const double CeilingShare = 0.97;
 
     private const double FirstShare = 0.9;
-    private const int CandidatesMax = 10;
-
-    private readonly SettingsJudge _judge = new(runner, serviceLevel);
 
     /// <summary>Keys that keep their values; see <see cref="PlanRules.Fixed"/>.</summary>
     public IReadOnlyList<string> Fixed { get; init; } = [];
+
+    /// <summary>How long a load must hold; see <see cref="CapacitySettings.Horizon"/>.</summary>
+    public Duration? Horizon { get; init; }
+
+    /// <summary>Whether cores and memory may move between containers; see <see cref="Division"/>.</summary>
+    public bool Divides { get; init; }
+
+    /// <summary>The most candidates that are simulated in one contest; at least 1.</summary>
+    public int CandidatesMax { get; init; } = 10;
+
+    /// <summary>What the best candidate sustains by formulas, in transactions per second; 0 if there is none.</summary>
+    /// <param name="scenario">The scenario.</param>
+    /// <param name="groups">The number of containers of each of its entries.</param>
+    /// <param name="cancellation">Cancels the calculation.</param>
+    /// <exception cref="OperationCanceledException">The calculation was cancelled.</exception>
+    public double Estimate(ExperimentDefinition scenario, IReadOnlyList<int> groups, CancellationToken cancellation) =>
+        SpaceOf(scenario, groups, cancellation).Peaks().Select(peak => peak.Score).DefaultIfEmpty().Max();
 
     /// <summary>Runs the search.</summary>
     /// <param name="scenario">The scenario.</param>
@@ -41,28 +60,29 @@ public sealed class SettingsSearch(
     public async Task<BestSettings?> FindAsync(
         ExperimentDefinition scenario, IReadOnlyList<int> groups, double knee, CancellationToken cancellation)
     {
-        var space = new SettingsSpace(new Design(scenario, groups), serviceLevel, Fixed, cancellation);
+        SettingsSpace space = SpaceOf(scenario, groups, cancellation);
         IReadOnlyList<SettingsCandidate> peaks = await Task.Run(space.Peaks, cancellation).ConfigureAwait(false);
         peaks = [.. peaks.OrderByDescending(peak => peak.Score)];
         if (await ContestAsync(space, peaks, lucky: null, GainMin * knee, cancellation).ConfigureAwait(false) is not { } winner)
             return null;
-        Probe? confirmed = await ConfirmAsync(winner, cancellation).ConfigureAwait(false);
-        if (confirmed is null || Lead * confirmed.Rate < winner.Knee)
+        Confirmed confirmed = await ConfirmAsync(winner, cancellation).ConfigureAwait(false);
+        if (Lead * confirmed.Tps < winner.Knee)
         {
             // The winner was lucky, so the others had to beat a load that it does not sustain.
-            double toBeat = Math.Max(GainMin * knee, Lead * (confirmed?.Rate ?? 0));
+            double toBeat = Math.Max(GainMin * knee, Lead * confirmed.Tps);
             if (await ContestAsync(space, peaks, winner.Candidate, toBeat, cancellation).ConfigureAwait(false) is { } second
-                && await ConfirmAsync(second, cancellation).ConfigureAwait(false) is { } higher && higher.Rate > (confirmed?.Rate ?? 0))
+                && await ConfirmAsync(second, cancellation).ConfigureAwait(false) is var higher && higher.Tps > confirmed.Tps)
                 (winner, confirmed) = (second, higher);
         }
-        if (confirmed is null || confirmed.Rate <= knee)
+        if (confirmed.Tps <= Lead * knee)
             return null;
-        return new BestSettings(winner.Candidate.Changes, winner.Candidate.CeilingTps, confirmed.Rate)
+        ScenarioCapacity judged = await confirmed.Judge.DescribeAsync(confirmed.Knee, cancellation).ConfigureAwait(false);
+        return new BestSettings(winner.Candidate.Changes, winner.Candidate.CeilingTps, judged.RoundedTps ?? confirmed.Tps)
         {
             Experiment = winner.Experiment,
-            Finality = confirmed.Finality,
-            GivesUp = [.. GivenUp.Between(scenario, winner.Experiment).Select(loss => loss.Text)],
-        };
+            Judged = judged,
+            Finality = confirmed.Knee.Run!.Result.Finality,
+        }.ComparedWith(scenario);
     }
 
     private static List<SettingsCandidate> Challengers(
@@ -75,15 +95,16 @@ public sealed class SettingsSearch(
         SettingsCandidate? lucky, double toBeat, CancellationToken cancellation)
     {
         List<SettingsCandidate> waiting = lucky is null ? [.. peaks] : Challengers(space, peaks, lucky);
-        HashSet<string> tried = new(StringComparer.Ordinal) { lucky?.Id ?? "" };
+        HashSet<string> tried = new(lucky is null ? [] : [lucky.Id], StringComparer.Ordinal);
+        int triedMax = tried.Count + CandidatesMax;
         Winner? best = null;
-        while (tried.Count <= CandidatesMax && waiting.Find(c => !tried.Contains(c.Id) && CeilingShare * c.CeilingTps > toBeat) is { } next)
+        while (tried.Count < triedMax && waiting.Find(c => !tried.Contains(c.Id) && CeilingShare * c.CeilingTps > toBeat) is { } next)
         {
             tried.Add(next.Id);
             if (read(next.Changes) is not { } experiment)
                 continue;
             double first = best is null && lucky is null ? FirstShare * next.Score / TracePeak.Factor(experiment.Workload) : toBeat;
-            if (await _judge.KneeAsync(experiment, first, toBeat, next.CeilingTps, cancellation).ConfigureAwait(false) is not { } higher)
+            if (await KneeAsync(experiment, first, toBeat, next.CeilingTps, cancellation).ConfigureAwait(false) is not { } higher)
                 continue;
             (best, toBeat) = (new Winner(next, experiment, higher), Lead * higher);
             waiting = Challengers(space, peaks, next);
@@ -91,8 +112,33 @@ public sealed class SettingsSearch(
         return best;
     }
 
-    private Task<Probe?> ConfirmAsync(Winner winner, CancellationToken cancellation) =>
-        _judge.ConfirmAsync(winner.Experiment, winner.Knee, cancellation);
+    private SettingsSpace SpaceOf(ExperimentDefinition scenario, IReadOnlyList<int> groups, CancellationToken cancellation) =>
+        new(new Design(scenario, groups), serviceLevel, Fixed, cancellation, Divides);
+
+    /// <summary>The knee of a candidate, roughly; null if it is below the lowest load of interest.</summary>
+    private async Task<double?> KneeAsync(
+        ExperimentDefinition candidate, double first, double lowest, double ceiling, CancellationToken cancellation)
+    {
+        var search = new KneeSearch(LoadProbe.Covering(runner, serviceLevel, DesignTrial.FirstWindow(candidate, ceiling)), new ProbeLog());
+        KneeBracket bracket = await search.FindAsync(candidate, candidate.Seed, first, Lead, Resolution,
+            Math.Max(lowest, ceiling / 100), 2 * ceiling, cancellation).ConfigureAwait(false);
+        return bracket.Sustained;
+    }
+
+    /// <summary>The winner is the best of many runs with one seed, so it may owe something to luck.</summary>
+    private async Task<Confirmed> ConfirmAsync(Winner winner, CancellationToken cancellation)
+    {
+        ExperimentDefinition design = winner.Experiment with { Seed = unchecked(winner.Experiment.Seed + 1) };
+        var settings = new CapacitySettings(serviceLevel, SeedCount: 1) { Horizon = Horizon };
+        var judge = new DesignJudge(runner, settings, design, new ProbeLog()) { Expected = winner.Knee, IsAdvised = true };
+        return new Confirmed(judge, await judge.HighestAsync(cancellation).ConfigureAwait(false));
+    }
+
+    /// <summary>The judge of a winner, and the knee that it has found so far.</summary>
+    private sealed record Confirmed(DesignJudge Judge, FirstKnee Knee)
+    {
+        public double Tps => Knee.Bracket.Sustained ?? 0;
+    }
 
     /// <summary>A candidate with its scenario, and the knee that it has with the scenario's seed.</summary>
     private sealed record Winner(SettingsCandidate Candidate, ExperimentDefinition Experiment, double Knee);

@@ -1,5 +1,6 @@
 using Aurigraph.Capacity.Ceilings;
 using Aurigraph.Capacity.Draws;
+using Aurigraph.Capacity.Horizons;
 using Aurigraph.Experiment;
 using Aurigraph.Units;
 
@@ -20,16 +21,20 @@ internal sealed class SettingsSpace
     private const int ValidatorsMin = 3;
 
     private readonly DesignSpace _space;
+    private readonly Division? _division;
     private readonly Func<Design, Design>[][] _axes;
     private readonly Dictionary<string, SettingsCandidate?> _judged = new(StringComparer.Ordinal);
 
-    /// <summary>Creates the space around a scenario.</summary>
-    public SettingsSpace(Design now, IReadOnlyList<Threshold> serviceLevel, IReadOnlyList<string> fixedKeys, CancellationToken cancellation)
+    /// <summary>Creates the space around a scenario, with or without a new <see cref="Division"/> of its cores and memory.</summary>
+    public SettingsSpace(Design now, IReadOnlyList<Threshold> serviceLevel, IReadOnlyList<string> fixedKeys, CancellationToken cancellation,
+        bool divides = false)
         : this(new DesignSpace(now, new PlanTarget(1, serviceLevel), new PlanRules { Fixed = fixedKeys, Deadline = cancellation }))
     {
+        _division = divides ? new Division(_space) : null;
+        _axes = [.. _axes, .. _division?.Axes() ?? [], SettingsOptions.Windows];
     }
 
-    /// <summary>Creates the space within the fixed keys of a search for designs.</summary>
+    /// <summary>Creates the space within the fixed keys of a search for designs. That search sizes windows itself.</summary>
     public SettingsSpace(DesignSpace space) =>
         (_space, _axes) = (space, SettingsOptions.Of(space.Now.Experiment, space.Target.FinalityLimits.Any()));
 
@@ -71,8 +76,13 @@ internal sealed class SettingsSpace
         (double)experiment.Deployment.Containers.Where(c => c.Role == NodeRole.Validator && c.Organisation == organisation)
             .Sum(c => c.Nodes.Count) / experiment.Deployment.Nodes(NodeRole.Validator).Count();
 
-    private Design Chosen(Design design, int[] choice) =>
-        _axes.Index().Aggregate(design, (changed, axis) => axis.Item[choice[axis.Index]](changed));
+    private Design Chosen(Design design, int[] choice)
+    {
+        Design set = _axes.Index().Aggregate(design, (changed, axis) => axis.Item[choice[axis.Index]](changed));
+        // Caches are sized for the memory of their containers, which a division changes.
+        Func<Design, Design> withState = _axes[SettingsOptions.StateAxis][choice[SettingsOptions.StateAxis]];
+        return _division is null ? set : withState(_division.Of(_space.Hold(set)));
+    }
 
     private IReadOnlyList<SettingsCandidate> PeaksInTime()
     {
@@ -154,6 +164,11 @@ internal sealed class SettingsSpace
         return _space.Target.FinalityLimits.All(limit => floor.Finality(limit.Share) <= limit.Seconds);
     }
 
+    /// <summary>Balances may move to memory only if the stated disks still hold the rest of each account.</summary>
+    private bool HasRoomForAccounts(ExperimentDefinition design) => design.Storage.IsOnDisk || !_space.Now.Experiment.Storage.IsOnDisk
+        || DiskFootprint.Disks(design.Deployment).All(disk => disk.Size is not { } size
+            || disk.Containers.Sum(c => c.Nodes.Count * StoredGrowth.State(design, c, existing: 1)) <= size.Bytes);
+
     /// <summary>Settings may cost validators. But the network still survives the loss of as many containers, hosts and sites, and no
     /// organisation gains votes over another.</summary>
     private bool IsAllowed(ExperimentDefinition design)
@@ -167,6 +182,7 @@ internal sealed class SettingsSpace
                 .All(unit => Tolerance.OfQuorum(design, unit) >= Tolerance.OfQuorum(scenario, unit))
             && scenario.Deployment.Containers.Select(c => c.Organisation).Distinct()
                 .All(owner => Math.Abs(Share(design, owner) - Share(scenario, owner)) < 1e-9)
-            && !linked.Except(design.Deployment.AllNodes).Any();
+            && !linked.Except(design.Deployment.AllNodes).Any()
+            && HasRoomForAccounts(design) && (_division?.Allows(design) ?? true);
     }
 }

@@ -63,11 +63,11 @@ internal sealed class FirstKneeSearch(
     public async Task<FirstKnee> MeasureAsync(double guess, IReadOnlyList<Ceiling> ceilings, ShortRuns pace, CancellationToken cancellation)
     {
         if (Unmeasurable(ceilings, pace) is { } obstacle)
-            return await BisectAsync(guess, cancellation).ConfigureAwait(false) with { FallbackReason = obstacle };
+            return await BisectWithLongRunsAsync(guess, obstacle, cancellation).ConfigureAwait(false);
         KneeBracket brief = await new OverloadSearch(new BriefProbe(runner, settings.Conditions, pace), log, Mild)
             .FindAsync(scenario, _seed, guess, lowest, highest, cancellation).ConfigureAwait(false);
         if (SlowLimits.Below(ceilings, brief.Middle) is { } slow)
-            return await BisectAsync(guess, cancellation).ConfigureAwait(false) with { FallbackReason = TooSlow(slow) };
+            return await BisectWithLongRunsAsync(guess, TooSlow(slow), cancellation).ConfigureAwait(false);
         if (ceilings.Any(c => c.Resource == Resources.Mempool && c.Tps < OverflowFactor * brief.Middle))
             return await BisectOverflowsAsync(brief, cancellation).ConfigureAwait(false);
         if (brief.Middle > 0)
@@ -134,6 +134,14 @@ internal sealed class FirstKneeSearch(
             : new FirstKnee(new KneeBracket(sustained, above.Rate), _sustained);
     }
 
+    /// <summary>Finality differs between the halves of a window with one whole checkpoint, so such a run need not settle.</summary>
+    private Task<FirstKnee> BisectWithLongRunsAsync(double guess, string reason, CancellationToken cancellation)
+    {
+        LoadProbe probe = !scenario.Storage.WritesWholeCheckpoints ? Probe(stopsEarly: true)
+            : LoadProbe.Covering(runner, settings.Conditions, Planning.DesignTrial.FirstWindow(scenario, guess)) with { Sustained = Keep };
+        return FallBackAsync(probe, guess, refused: null, reason, cancellation);
+    }
+
     private async Task<FirstKnee> BisectOverflowsAsync(KneeBracket brief, CancellationToken cancellation)
     {
         LoadProbe patient = Probe(stopsEarly: true) with { TransactionsMin = OverflowTransactions };
@@ -166,6 +174,9 @@ internal sealed record FirstKnee(KneeBracket Bracket, SteadyRun? Run)
 {
     /// <summary>The knee by short runs alone, transactions per second; 0 if they found none or were not tried.</summary>
     public double Brief { get; init; }
+
+    /// <summary>How short the further runs of the scenario may be; null if short runs did not find this knee.</summary>
+    public ShortRuns? TrustedPace { get; init; }
 
     /// <summary>Why it was bisected although it should have been measured, as a clause; otherwise null.</summary>
     public string? FallbackReason { get; init; }

@@ -11,38 +11,40 @@ namespace Aurigraph.Capacity.Search;
 /// <param name="settings">The service level.</param>
 /// <param name="scenario">The scenario.</param>
 /// <param name="log">Records every probe.</param>
-/// <param name="pace">How short runs can be; null for runs of the scenario's own length.</param>
+/// <param name="first">Its knee; it has one.</param>
 internal sealed class LoadPoints(
-    IProbeRunner runner, CapacitySettings settings, ExperimentDefinition scenario, ProbeLog log, ShortRuns? pace)
+    IProbeRunner runner, CapacitySettings settings, ExperimentDefinition scenario, ProbeLog log, FirstKnee first)
 {
     private const double UsualShare = 0.7;
     private const long UsualWindows = 2;
-
     private static readonly double[] CurveShares = [0.25, 0.5, 0.85];
 
     private readonly ulong _seed = settings.FirstSeed(scenario);
+    private readonly double _knee = first.Bracket.Sustained!.Value;
+    private readonly SteadyRun _sustained = first.Run!;
 
     /// <summary>Runs 70 % of the knee, and then loses a container at that load.</summary>
     /// <returns>The run, and the gap of <see cref="ContainerLoss.GapAsync"/>.</returns>
-    public async Task<(LoadPoint Point, double? GapMs)> AtSeventyPercentAsync(double knee, CancellationToken cancellation)
+    public async Task<(LoadPoint Point, double? GapMs)> AtSeventyPercentAsync(CancellationToken cancellation)
     {
-        double rate = SteadyLoad.Rounded(knee * UsualShare);
-        SteadyRun? brief = pace is null ? null
-            : await RunAsync(rate, pace.Warmup, pace.Window(rate) * UsualWindows, cancellation).ConfigureAwait(false);
+        double rate = SteadyLoad.Rounded(_knee * UsualShare);
+        (Duration warmup, Duration window) = first.TrustedPace is { } pace ? (pace.Warmup, pace.Window(rate) * UsualWindows)
+            : (_sustained.Experiment.Warmup - _sustained.Quiet, _sustained.Experiment.Duration);
+        SteadyRun? brief = settings.IsThorough ? null : await RunAsync(rate, warmup, window, cancellation).ConfigureAwait(false);
         (LoadPoint point, SteadyRun run) = await PointAsync(rate, brief, cancellation).ConfigureAwait(false);
-        EarlyEnd end = pace is null ? EarlyEnd.Never : EarlyEnd.Recovered;
+        EarlyEnd end = settings.IsThorough ? EarlyEnd.Never : EarlyEnd.Recovered;
         return (point, await ContainerLoss.GapAsync(runner, scenario, run, rate, end, cancellation).ConfigureAwait(false));
     }
 
-    /// <summary>Returns the figures at the knee. If runs may be short, they are those of the run that sustained it.</summary>
-    public async Task<LoadPoint> AtKneeAsync(double knee, SteadyRun sustained, CancellationToken cancellation) =>
-        (await PointAsync(knee, pace is null ? null : sustained, cancellation).ConfigureAwait(false)).Point;
+    /// <summary>Returns the figures at the knee. Unless the study is thorough, they are those of the run that sustained it.</summary>
+    public async Task<LoadPoint> AtKneeAsync(CancellationToken cancellation) =>
+        (await PointAsync(_knee, settings.IsThorough ? null : _sustained, cancellation).ConfigureAwait(false)).Point;
 
     /// <summary>Adds probes below the knee to the log, for the curve of finality against load.</summary>
-    public Task CurveAsync(double knee, CancellationToken cancellation) => Task.WhenAll(CurveShares.Select(async share =>
+    public Task CurveAsync(CancellationToken cancellation) => Task.WhenAll(CurveShares.Select(async share =>
     {
-        double rate = SteadyLoad.Rounded(knee * share);
-        Probe answer = pace is null
+        double rate = SteadyLoad.Rounded(_knee * share);
+        Probe answer = first.TrustedPace is not { } pace
             ? await new LoadProbe(runner, settings.Conditions).AskAsync(scenario, rate, _seed, cancellation).ConfigureAwait(false)
             : await LoadProbe.Glance(runner, settings.Conditions, pace).AskAsync(scenario, rate, _seed, cancellation).ConfigureAwait(false);
         log.Add(scenario, answer);

@@ -1,3 +1,4 @@
+using Aurigraph.Capacity.Ceilings;
 using Aurigraph.Capacity.SteadyStates;
 using Aurigraph.Capacity.Study;
 using Aurigraph.Experiment;
@@ -38,6 +39,9 @@ public sealed record LoadProbe(IProbeRunner Runner, IReadOnlyList<Threshold> Ser
 
     private Duration? Warmup { get; init; }
 
+    /// <summary>Whether a window lasts until a whole checkpoint has been written.</summary>
+    private bool CoversCheckpoints { get; init; } = true;
+
     private Duration WindowMin { get; init; } = UsualWindowMin;
 
     /// <summary>The longest window; null if it follows from the rate.</summary>
@@ -75,6 +79,7 @@ public sealed record LoadProbe(IProbeRunner Runner, IReadOnlyList<Threshold> Ser
             Warmup = pace.Warmup,
             WindowMin = pace.WindowMin,
             TransactionsMin = GlanceTransactions,
+            CoversCheckpoints = false,
         };
 
     /// <summary>Tests one rate.</summary>
@@ -85,6 +90,8 @@ public sealed record LoadProbe(IProbeRunner Runner, IReadOnlyList<Threshold> Ser
     public async Task<Probe> AskAsync(ExperimentDefinition scenario, double rate, ulong seed, CancellationToken cancellation)
     {
         var window = Duration.Max(WindowMin, Duration.Min(ShortWindowMax, Duration.FromSeconds(TransactionsMin / rate)));
+        if (CoversCheckpoints && scenario.Storage is { WritesWholeCheckpoints: true, CheckpointInterval: { } interval })
+            window = Duration.Max(window, Duration.Min(ShortWindowMax, interval));
         var settles = Duration.Max(LongWindowMin, Duration.Min(LongWindowMax, Duration.FromSeconds(TransactionsMax / rate)));
         Duration longest = WindowMax is { } stated ? Duration.Max(stated, window)
             : Duration.Max(Duration.Max(settles, window * 4L), scenario.Duration);
@@ -94,7 +101,7 @@ public sealed record LoadProbe(IProbeRunner Runner, IReadOnlyList<Threshold> Ser
         {
             SteadyRun run = await steady.RunAsync(scenario, rate, seed, warmup, WholePeriods(scenario, window), ServiceLevel, cancellation)
                 .ConfigureAwait(false);
-            SteadyVerdict verdict = SteadyState.Judge(run.Experiment, run.Result, Slack);
+            SteadyVerdict verdict = HeldUp(run.Experiment) ?? SteadyState.Judge(run.Experiment, run.Result, Slack);
             // A window that is not even twice as long would cost a whole run and tell little more.
             bool over = window * 2L > longest && (verdict.WarmupSeconds is null || ++atLongest > LongestWindowRepeats);
             if ((verdict.Outcome != SteadyOutcome.Unsettled && !verdict.IsDoubtful) || over)
@@ -115,6 +122,16 @@ public sealed record LoadProbe(IProbeRunner Runner, IReadOnlyList<Threshold> Ser
     internal static Duration WholePeriods(ExperimentDefinition scenario, Duration window) => scenario.Workload.Burst is { } burst
         ? (burst.On + burst.Off) * (long)Math.Ceiling(window.Seconds / (burst.On + burst.Off).Seconds)
         : window;
+
+    /// <summary>A window may hold none of the rare calls that break a limit on finality in the long run.</summary>
+    private SteadyVerdict? HeldUp(ExperimentDefinition steady)
+    {
+        double tps = steady.Workload.PeakRate;
+        var calls = LongCalls.Of(steady, tps);
+        return new Planning.PlanTarget(tps, ServiceLevel).FinalityLimits.Where(limit => calls.Wait(limit.Share) > limit.Seconds)
+            .Select(limit => new SteadyVerdict(SteadyOutcome.MissesServiceLevel, $"{limit.Expression} fails: {calls.Explain(limit.Share)}"))
+            .FirstOrDefault();
+    }
 
     private static Probe Answer(double rate, ulong seed, Duration window, RunResult result, SteadyVerdict verdict) =>
         new(rate, seed, window.Seconds, result.Throughput.CommittedTps, result.Finality, verdict.Outcome == SteadyOutcome.Sustained,

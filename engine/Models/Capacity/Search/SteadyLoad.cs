@@ -55,6 +55,14 @@ public sealed record SteadyLoad(double Tps, Duration Warmup, Duration Window)
         return Math.Round(rate / unit) * unit;
     }
 
+    /// <summary>A round rate that is at most 2.5 % lower than a positive one.</summary>
+    internal static double RoundedDown(double tps)
+    {
+        double power = Math.Pow(10, Math.Floor(Math.Log10(tps)));
+        double step = power * (tps / power) switch { < 2 => 0.02, < 4 => 0.05, _ => 0.1 };
+        return Rounded(Math.Floor((tps / step) + 1e-9) * step);
+    }
+
     /// <summary>Returns a scenario with this load and without its faults.</summary>
     public ExperimentDefinition On(ExperimentDefinition scenario) => scenario with
     {

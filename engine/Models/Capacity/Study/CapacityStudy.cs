@@ -70,6 +70,9 @@ public sealed record CapacityStudy
     /// <summary>The overrides with which that search began, such as a retention for the archives.</summary>
     public IReadOnlyList<string> SearchedWith { get; init; } = [];
 
+    /// <summary>The steps that follow the best settings of the subject, up to its planned load; at most two.</summary>
+    public IReadOnlyList<StepToTarget> Steps { get; init; } = [];
+
     /// <summary>What the subject would sustain if its user chose otherwise.</summary>
     public IReadOnlyList<StudyCase> Cases { get; init; } = [];
 

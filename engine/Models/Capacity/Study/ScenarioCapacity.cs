@@ -3,6 +3,7 @@ using Aurigraph.Capacity.Ceilings;
 using Aurigraph.Capacity.Draws;
 using Aurigraph.Capacity.Horizons;
 using Aurigraph.Capacity.Planning;
+using Aurigraph.Capacity.Search;
 using Aurigraph.Capacity.SteadyStates;
 using Aurigraph.Experiment;
 using Aurigraph.Measurement;
@@ -49,6 +50,18 @@ public sealed record ScenarioCapacity
     /// <summary>Whether retries keep the network overloaded after an outage at the planned rate; null if clients wait for ever or no rate
     /// is planned.</summary>
     public RetryOverload? RetryOverload { get; init; }
+
+    /// <summary>The load at which all nodes catch up after a restart of the leader, transactions per second; at most the planned load.
+    /// It is 0 if they did so at no load that was tried, and null if no restart was tried.</summary>
+    public double? RecoveringTps { get; init; }
+
+    /// <summary>The condition under which its nodes count as caught up; null without a knee.</summary>
+    public Threshold? CaughtUp => AtKnee is { } point ? RestartTrial.CaughtUp(point.Result) : null;
+
+    /// <summary>The knee as a round figure that is at most 2.5 % lower, but not below a planned load that it sustains; null without a
+    /// knee.</summary>
+    public double? RoundedTps => Knee is not { Mid: > 0 and double knee } ? null
+        : Math.Max(SteadyLoad.RoundedDown(knee), Experiment.Workload.PeakRate <= knee ? Experiment.Workload.PeakRate : 0);
 
     /// <summary>How long the planned load holds if it is sustained, and otherwise the highest load that is; null if none is.</summary>
     public HorizonVerdict? Horizon { get; init; }

@@ -1,3 +1,5 @@
+using Aurigraph.Experiment;
+
 namespace Aurigraph.Capacity.Study;
 
 /// <summary>What the subject of a study would sustain if its user chose otherwise.</summary>
@@ -14,6 +16,18 @@ public sealed record StudyCase(string Change, double? Tps, double? BestTps)
 
     /// <summary>Why a simulated case lacks a load, or may sustain more than it; otherwise empty.</summary>
     public string Remark { get; init; } = "";
+
+    /// <summary>What the judge found for a simulated case as written; otherwise null.</summary>
+    public ScenarioCapacity? Written { get; init; }
+
+    /// <summary>The same with the best settings.</summary>
+    public ScenarioCapacity? Best { get; init; }
+
+    /// <summary>The signature scheme of a case that has another one, which the scenario itself lists as possible; otherwise null.</summary>
+    public SignatureScheme? ListedScheme { get; init; }
+
+    /// <summary>Whether the case has the settings of the documents from which a scenario of the catalog was taken.</summary>
+    public bool IsAsDocumented { get; init; }
 
     /// <summary>The scenarios of a simulated case.</summary>
     public IReadOnlyList<CaseFile> Files { get; init; } = [];

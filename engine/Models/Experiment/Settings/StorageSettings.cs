@@ -9,6 +9,9 @@ namespace Aurigraph.Experiment;
 /// <param name="Sync">Whether writes are synced before they are acknowledged.</param>
 public sealed record StorageSettings(StateEngine Engine, ByteCount DataSize, SyncMode Sync)
 {
+    /// <summary>The <see cref="AccountSize"/> of a scenario that states none, bytes.</summary>
+    public const double UsualAccountSize = 125;
+
     /// <summary>Where a node holds accounts. Has no effect if <see cref="Engine"/> stores nothing on disk.</summary>
     public StateMode State { get; init; } = StateMode.Disk;
 
@@ -30,7 +33,7 @@ public sealed record StorageSettings(StateEngine Engine, ByteCount DataSize, Syn
     public Duration? Retention { get; init; }
 
     /// <summary>Size of an account in the state including its key, bytes.</summary>
-    public double AccountSize { get; init; } = 125;
+    public double AccountSize { get; init; } = UsualAccountSize;
 
     /// <summary>Whether blocks of the state store are compressed on disk.</summary>
     public bool IsCompressed { get; init; } = true;

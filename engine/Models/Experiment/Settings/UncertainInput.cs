@@ -28,6 +28,9 @@ public sealed record UncertainInput
     /// <summary>The source of the range or the values.</summary>
     public required string Source { get; init; }
 
+    /// <summary>Whether its source marks it as a guess, by beginning with that word.</summary>
+    public bool IsGuess => Source.StartsWith("guess", StringComparison.OrdinalIgnoreCase);
+
     /// <summary>The file that states it.</summary>
     public required string File { get; init; }
 

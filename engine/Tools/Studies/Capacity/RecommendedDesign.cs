@@ -61,7 +61,7 @@ internal sealed class RecommendedDesign : IAsyncDisposable
         Plan? design = answer.Order?.Design ?? answer.Nearest;
         return study with
         {
-            Search = answer,
+            Search = answer with { Assumed = Assumed(scenario.Experiment, outcome.Start.Experiment) },
             SearchedWith = [.. outcome.Start.Overrides.Skip(scenario.Overrides.Count)],
             SearchedScenario = design is null ? null
                 : DesignFile.TextOfStudy(outcome.Start, DesignFile.Read(outcome.Start, design, "recommended")),
@@ -70,6 +70,20 @@ internal sealed class RecommendedDesign : IAsyncDisposable
 
     /// <inheritdoc/>
     public ValueTask DisposeAsync() => _early.DisposeAsync();
+
+    /// <summary>The keys that <see cref="ForOrder"/> and <see cref="OnListedCores"/> have changed.</summary>
+    private static PlanChange[] Assumed(ExperimentDefinition stated, ExperimentDefinition completed)
+    {
+        (string Path, Func<ExperimentDefinition, object?> Value)[] keys =
+        [
+            ("costs", e => e.Costs.Name), ("workload.client.protocol", e => e.Workload.Protocol.Name()),
+            ("storage.state", e => e.Storage.State), ("storage.checkpointInterval", e => e.Storage.CheckpointInterval),
+            ("storage.nonces", e => e.Storage.Nonces), ("storage.retention", e => e.Storage.Retention),
+        ];
+        static string Text(object? value) => value?.ToString()?.ToLowerInvariant() ?? "none";
+        return [.. keys.Select(key => new PlanChange(key.Path, Text(key.Value(stated)), Text(key.Value(completed))))
+            .Where(change => change.From != change.To)];
+    }
 
     /// <summary>Completes a scenario for an order. Without a retention, the price would be that of an archive which nobody asked for. A
     /// scenario without a public protocol describes no network that has clients, so it gets the clients and nonces of a new one.</summary>

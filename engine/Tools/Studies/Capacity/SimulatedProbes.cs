@@ -22,8 +22,9 @@ internal sealed class SimulatedProbes(IJobRunner runner, ProbeCounter? tally) : 
     /// <summary>What the effort of its probes is counted as.</summary>
     public ProbePurpose Purpose { get; init; } = ProbePurpose.Knee;
 
-    /// <summary>A case runs the search of a scenario, but neither its knee nor its effort is that scenario's.</summary>
-    private bool IsForCase => Purpose == ProbePurpose.Cases;
+    /// <summary>A case or a better design is judged like its scenario, but neither its knee nor its effort is that
+    /// scenario's.</summary>
+    private bool IsForVariant => Purpose is ProbePurpose.Cases or ProbePurpose.Settings;
 
     private YieldingRunner Yielding { get; init; } = new(runner);
 
@@ -39,7 +40,7 @@ internal sealed class SimulatedProbes(IJobRunner runner, ProbeCounter? tally) : 
 
     /// <inheritdoc/>
     public IProbeRunner For(ProbePurpose purpose) =>
-        IsForCase ? this : new SimulatedProbes(runner, tally) { Purpose = purpose, Yielding = Yielding, Stages = Stages };
+        IsForVariant ? this : new SimulatedProbes(runner, tally) { Purpose = purpose, Yielding = Yielding, Stages = Stages };
 
     /// <inheritdoc/>
     public void Entered(string scenario, SearchStage stage)
@@ -51,7 +52,7 @@ internal sealed class SimulatedProbes(IJobRunner runner, ProbeCounter? tally) : 
     /// <inheritdoc/>
     public void Estimated(EarlyKnee estimate)
     {
-        if (!IsForCase)
+        if (!IsForVariant)
             tally?.Estimated(estimate);
     }
 

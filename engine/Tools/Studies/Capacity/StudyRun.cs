@@ -117,11 +117,7 @@ public sealed class StudyRun
         ScenarioCapacity found = await search.FindAsync(cancellation).ConfigureAwait(false);
         _probes.Entered(found.Name, found.NeedsBetterSettings ? SearchStage.Settings : SearchStage.Done);
         found = Keep(found with { Likely = LikelyRangeOf(scenario, found) });
-        IProbeRunner tuning = ProbesFor(ProbePurpose.Settings);
-        found = Keep(found with
-        {
-            Tuned = await TunedScenario.FindAsync(scenario, found, settings, tuning, cancellation).ConfigureAwait(false),
-        });
+        found = Keep(found with { Tuned = await DesignsFor(scenario, settings).SettingsAsync(found, cancellation).ConfigureAwait(false) });
         _probes.Entered(found.Name, SearchStage.Done);
         if (found.Knee is null || _claims.RateOf(found) is not { } claimed)
             return found;
@@ -132,31 +128,38 @@ public sealed class StudyRun
         });
     }
 
-    private static LikelyRange? LikelyRangeOf(LoadedScenario scenario, ScenarioCapacity found)
-    {
-        if (found.Knee is not { Mid: > 0 } knee)
-            return null;
-        var range = LikelyRange.Of(scenario.Experiment, scenario.Reading.Draws!, knee.Mid);
-        return new LikelyRange(Math.Min(range.Low, knee.SeedLow), Math.Max(range.High, knee.SeedHigh));
-    }
+    private static LikelyRange? LikelyRangeOf(LoadedScenario scenario, ScenarioCapacity found) => found.Knee is not { Mid: > 0 } knee
+        ? null : LikelyRange.Of(scenario.Experiment, scenario.Reading.Draws!, knee.Mid).Containing(knee.SeedLow, knee.SeedHigh);
+
+    private BetterDesigns DesignsFor(LoadedScenario scenario, CapacitySettings settings) =>
+        new(scenario, settings, ProbesFor(ProbePurpose.Settings));
 
     private ScenarioCapacity Keep(ScenarioCapacity found) => _known[found.Name] = found;
 
     /// <summary>These probes let the search for a first knee go first.</summary>
     private SimulatedProbes ProbesFor(ProbePurpose purpose) => new(_yielding, _tally) { Purpose = purpose };
 
-    /// <summary>Adds the cases of the subject, and why it differs from the first scenario. If the subject is the first, the second takes
-    /// its place.</summary>
+    /// <summary>Adds the steps and the cases of the subject, and why it differs from the first scenario. If the subject is the first, the
+    /// second takes its place.</summary>
     private async Task<CapacityStudy> ExplainAsync(CapacityStudy study, StudyRequest order, CancellationToken cancellation)
     {
         ScenarioCapacity subject = study.Subject!;
         int place = _scenarios.Index().First(s => s.Item.Experiment.Name == subject.Name).Index;
-        ScenarioContrast? contrast = _scenarios.Count < 2 || study.Scenarios[0].Knee is not { Mid: > 0 } knee ? null
-            : await new ContrastStudy(ProbesFor(ProbePurpose.Contrast), study.Conditions)
-                .FindAsync(_scenarios[0], knee.Mid, _scenarios[Math.Max(1, place)], cancellation).ConfigureAwait(false);
-        StudyCase[] cases = await new CaseStudy(_scenarios[place], subject, order.Settings, ProbesFor(ProbePurpose.Cases))
-            .FindAsync(order.Questions, row => _tally.Announce("case", CapacityReport.EarlyCase(row)), cancellation).ConfigureAwait(false);
-        return study with { Contrast = contrast, Cases = cases };
+        bool isSolved = study.Scenarios.Any(s => s.Sustains(subject.Experiment.Workload.PeakRate));
+        Task<StepToTarget[]> steps = isSolved ? Task.FromResult<StepToTarget[]>([]) : DesignsFor(_scenarios[place], order.Settings)
+            .StepsAsync(subject, step => _tally.Announce("step", CapacityReport.EarlyStep(step)), cancellation);
+        Task<ScenarioContrast?> contrast = _scenarios.Count < 2 || study.Scenarios[0].Knee is not { Mid: > 0 } knee
+            ? Task.FromResult<ScenarioContrast?>(null) : new ContrastStudy(ProbesFor(ProbePurpose.Contrast), study.Conditions)
+                .FindAsync(_scenarios[0], knee.Mid, _scenarios[Math.Max(1, place)], cancellation);
+        Task<StudyCase[]> cases = new CaseStudy(_scenarios[place], subject, order.Settings, ProbesFor(ProbePurpose.Cases))
+            .FindAsync(order.Questions, row => _tally.Announce("case", CapacityReport.EarlyCase(row)), cancellation);
+        await Task.WhenAll(steps, contrast, cases).ConfigureAwait(false);
+        return study with
+        {
+            Steps = await steps.ConfigureAwait(false),
+            Contrast = await contrast.ConfigureAwait(false),
+            Cases = await cases.ConfigureAwait(false),
+        };
     }
 
     private static IEnumerable<ulong> SeedsOf(CapacitySettings settings, List<ScenarioCapacity> done, ExperimentDefinition first) =>

@@ -70,8 +70,9 @@ internal sealed class Confirmation(PlanStudy study, IProbeRunner? runner)
         if (!stressed.IsConfirmed)
             return stressed with { Failure = $"with 15 % more CPU time and limits 5 % tighter, {stressed.Failure}" };
         // Losses that stay within the utilisation on slower cores need not run again on the stated ones.
-        return stressed.Within(Rules.UtilisationMax).IsConfirmed ? whole with { Losses = stressed.Losses }
+        DesignTrial withLosses = stressed.Within(Rules.UtilisationMax).IsConfirmed ? whole with { Losses = stressed.Losses }
             : (await whole.WithLossesAsync(probes, plan.Target, Rules).ConfigureAwait(false)).Within(Rules.UtilisationMax);
+        return await withLosses.WithRestartAsync(probes, plan.Target, plan.Highest, Rules.Deadline).ConfigureAwait(false);
     }
 
     /// <summary>Draws have no queues, so a margin of finality shows only in runs: with slower cores and another seed.</summary>

@@ -27,18 +27,19 @@ internal static class DesignFile
     /// <param name="name">What to add to the name of the scenario; null to keep it.</param>
     public static ScenarioReading Read(LoadedScenario scenario, Plan plan, string? name = null) => Read(scenario,
     [
-        .. Nominal(scenario, path => IsDecided(path, plan)), .. plan.Changes.Select(c => c.Setting), .. plan.Ranges.Select(r => r.Setting),
+        .. Nominal(scenario, path => IsDecided(path, plan)), .. KeyRoles.SettingsOf(plan.Changes),
+        .. plan.Ranges.Select(r => r.Setting),
         .. Dropped(scenario.Experiment, plan.Experiment), Named(scenario, name),
         $"description=A design for {NumberFormat.Short(plan.Target.Tps)} transactions a second, as projected by the search",
         .. Load(scenario, plan.Target),
     ]);
 
-    /// <summary>Reads a scenario with its best settings, at a load that they sustain.</summary>
-    public static ScenarioReading Read(LoadedScenario scenario, BestSettings best, PlanTarget target) => Read(scenario,
+    /// <summary>Reads a design that a capacity study advises, at a load that it sustains. The suffix is added to its name.</summary>
+    public static ScenarioReading Read(LoadedScenario scenario, BestSettings best, PlanTarget target, string suffix) => Read(scenario,
     [
-        .. Nominal(scenario, path => !UnknownCosts.Include(path)), .. best.Changes.Select(c => c.Setting),
-        .. Dropped(scenario.Experiment, best.Experiment), Named(scenario, "best"),
-        $"description=The same hardware with the best settings that were found, at {NumberFormat.Short(target.Tps)} transactions a second",
+        .. Nominal(scenario, path => !UnknownCosts.Include(path)), .. KeyRoles.SettingsOf(best.Changes),
+        .. Dropped(scenario.Experiment, best.Experiment), Named(scenario, suffix),
+        $"description=A design that a capacity study has found, at {NumberFormat.Short(target.Tps)} transactions a second",
         .. Load(scenario, target),
     ]);
 
@@ -66,7 +67,7 @@ internal static class DesignFile
     /// <summary>The user's scenario with changes that may remove nodes, and so without what names nodes; null if that is not
     /// valid.</summary>
     public static LoadedScenario? Changed(LoadedScenario scenario, IReadOnlyList<PlanChange> changes) =>
-        Changed(scenario, [.. changes.Select(change => change.Setting), .. WithoutNodeNames(scenario)]);
+        Changed(scenario, [.. KeyRoles.SettingsOf(changes), .. WithoutNodeNames(scenario)]);
 
     /// <summary>The overrides that remove the faults and the addresses of a scenario.</summary>
     public static string[] WithoutNodeNames(LoadedScenario scenario)

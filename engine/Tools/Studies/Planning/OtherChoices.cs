@@ -21,9 +21,12 @@ internal static class OtherChoices
 
         (string, string) Other(string key, string usual, Func<string, string> words)
         {
-            string value = scenario.Reading.Draws!.Inputs.Where(input => input.Path == key)
-                .SelectMany(input => input.Among.Append(input.High).Except([input.Nominal])).OfType<string>().LastOrDefault(usual);
+            string value = Listed(scenario, key) ?? usual;
             return (words(value), $"{key}={value}");
         }
     }
+
+    /// <summary>The last other value that a scenario lists for a key; null if it lists none.</summary>
+    public static string? Listed(LoadedScenario scenario, string key) => scenario.Reading.Draws!.Inputs.Where(input => input.Path == key)
+        .SelectMany(input => input.Among.Append(input.High).Except([input.Nominal])).OfType<string>().LastOrDefault();
 }

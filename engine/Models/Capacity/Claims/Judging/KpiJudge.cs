@@ -22,8 +22,7 @@ internal static class KpiJudge
             && claim.Comparison.Holds(low, claim.Claimed!.Value) != claim.Comparison.Holds(high, claim.Claimed.Value))
         {
             return new Judgement(ClaimOutcome.NotJudged,
-                $"a window of {NumberFormat.Number(scenario.Experiment.Duration.Seconds)} s is too short to decide: "
-                    + NumberFormat.Range(Whole(low, metric), Whole(high, metric)),
+                $"the simulation is too short to decide: {NumberFormat.Range(Whole(low, metric), Whole(high, metric))}",
                 figure.Value, low, high);
         }
         return Judgement.By(claim, figure, at);

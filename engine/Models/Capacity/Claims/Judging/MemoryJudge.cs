@@ -26,10 +26,12 @@ internal static class MemoryJudge
         NodeRole? role = RoleOf(metric);
         double claimed = claim.Claimed!.Value;
         (double used, string basis, bool isExact) = Used(scenario, role);
+        string use = $"a node uses {NumberFormat.Megabytes(used)} {basis}", why = $"{share.Sum}; {use}";
         if (Math.Abs(share.Value - claimed) >= Rounding)
-            return new Judgement(ClaimOutcome.ContradictsItself, share.Sum + Origin(claimed, scenario.Experiment.Deployment, role),
-                share.Value, IsExact: true);
-        string why = $"{share.Sum}; a node uses {NumberFormat.Megabytes(used)} {basis}";
+        {
+            return new Judgement(ClaimOutcome.ContradictsItself,
+                $"{share.Sum}{Origin(claimed, scenario.Experiment.Deployment, role)}; {use}", used, IsExact: isExact);
+        }
         return Judgement.By(claim with { Comparison = ClaimComparison.AtMost, Claimed = claimed + Rounding }, new ClaimFigure(used),
             why, isExact);
     }

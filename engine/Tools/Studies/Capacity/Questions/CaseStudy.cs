@@ -1,4 +1,4 @@
-using Aurigraph.Capacity.Planning;
+using Aurigraph.Capacity.Draws;
 using Aurigraph.Capacity.Search;
 using Aurigraph.Capacity.Study;
 using Aurigraph.Experiment;
@@ -7,7 +7,7 @@ using Aurigraph.Studies.Planning;
 
 namespace Aurigraph.Studies.Capacity.Questions;
 
-/// <summary>Finds what a scenario would sustain if its user chose otherwise. Each simulated figure comes from the same search as the
+/// <summary>Finds what a scenario would sustain if its user chose otherwise. Each simulated figure comes from the same judge as the
 /// figure that it is compared with.</summary>
 /// <param name="scenario">The scenario.</param>
 /// <param name="found">Its capacity.</param>
@@ -32,11 +32,11 @@ internal sealed class CaseStudy(LoadedScenario scenario, ScenarioCapacity found,
         {
             bool isAsked = index < questions.Count;
             if (!isAsked && !settings.IsThorough)
-                return Calculated(variant);
+                return variant.Marked(Calculated(variant));
             string name = FormattableString.Invariant($"what-if-{index + 1}");
             StudyCase row = await SimulatedAsync(variant, name, cancellation).ConfigureAwait(false) with { IsAsked = isAsked };
             announce(row);
-            return row;
+            return variant.Marked(row);
         }
     }
 
@@ -52,38 +52,42 @@ internal sealed class CaseStudy(LoadedScenario scenario, ScenarioCapacity found,
         Answer[] answers = await Task.WhenAll(AsWrittenAsync(variant.Written, cancellation), AtBestAsync(variant.Best, cancellation))
             .ConfigureAwait(false);
         (Answer written, Answer best) = (answers[0], answers[1]);
-        return new StudyCase(variant.Change, written.Tps, best.Tps)
+        return new StudyCase(variant.Change, written.Judged?.Knee?.Mid ?? written.Tps, best.Tps)
         {
             IsSimulated = true,
+            Written = written.Judged,
+            Best = best.Judged,
             Remark = string.Join("; ", new[] { variant.Problem, written.Remark, best.Remark }.Where(remark => remark.Length > 0)),
             Files = [.. FileOf(variant.Written, name), .. FileOf(variant.Best, $"{name}-best")],
         };
     }
 
-    private async Task<Answer> AsWrittenAsync(LoadedScenario? variant, CancellationToken cancellation)
-    {
-        if (variant is null)
-            return new Answer(null);
-        var search = new ScenarioSearch(runner, settings with { IsThorough = false }, Counted(variant), new ProbeLog());
-        try
-        {
-            (double? knee, string remark) = await search.KneeAsync(cancellation).ConfigureAwait(false);
-            return new Answer(knee, remark);
-        }
-        catch (CapacityException problem)
-        {
-            return new Answer(null, problem.Message);
-        }
-    }
+    private async Task<Answer> AsWrittenAsync(LoadedScenario? variant, CancellationToken cancellation) =>
+        variant is null ? new Answer(null) : await JudgeAsync(variant, expected: null, cancellation).ConfigureAwait(false);
 
     private async Task<Answer> AtBestAsync(LoadedScenario? variant, CancellationToken cancellation)
     {
         double? guess = Scaled(found.Tuned?.Experiment, found.Tuned?.SustainedTps, variant);
         if (variant is not { Experiment.Workload.Closed: null } || guess is not > 0)
             return new Answer(guess == 0 ? 0 : null);
-        double? tps = await new SettingsJudge(runner, settings.Conditions).LoadAsync(Counted(variant), guess.Value, cancellation)
-            .ConfigureAwait(false);
-        return new Answer(tps, tps is null ? "with the best settings, none of the loads that were tried is sustained" : "");
+        Answer answer = await JudgeAsync(variant, guess, cancellation).ConfigureAwait(false);
+        return answer.Remark.Length > 0 ? answer with { Remark = $"with the best settings, {answer.Remark}" } : answer;
+    }
+
+    private async Task<Answer> JudgeAsync(LoadedScenario variant, double? expected, CancellationToken cancellation)
+    {
+        var judge = new DesignJudge(runner, settings with { IsThorough = false }, Counted(variant), new ProbeLog()) { Expected = expected };
+        try
+        {
+            ScenarioCapacity judged = await judge.JudgeAsync(cancellation).ConfigureAwait(false);
+            if (judged.Knee is { } knee)
+                judged = judged with { Likely = LikelyRange.Of(variant.Experiment, variant.Reading.Draws!, knee.Mid) };
+            return new Answer(judged.Outcome == CapacityOutcome.DoesNotFit ? 0 : judged.RoundedTps, judged.Remark, judged);
+        }
+        catch (CapacityException problem)
+        {
+            return new Answer(null, problem.Message);
+        }
     }
 
     /// <summary>A study counts probes by the names of its scenarios.</summary>
@@ -92,5 +96,5 @@ internal sealed class CaseStudy(LoadedScenario scenario, ScenarioCapacity found,
     private static CaseFile[] FileOf(LoadedScenario? variant, string name) => variant is null ? []
         : [new CaseFile($"{name}.yaml", DesignFile.TextOfStudy(variant, DesignFile.Read(variant, [$"name={name}"])))];
 
-    private sealed record Answer(double? Tps, string Remark = "");
+    private sealed record Answer(double? Tps, string Remark = "", ScenarioCapacity? Judged = null);
 }

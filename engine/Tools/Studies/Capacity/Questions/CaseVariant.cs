@@ -1,4 +1,6 @@
+using Aurigraph.Capacity.Hardware;
 using Aurigraph.Capacity.Planning;
+using Aurigraph.Capacity.Study;
 using Aurigraph.Experiment;
 using Aurigraph.Runs;
 using Aurigraph.Scenarios;
@@ -13,12 +15,23 @@ namespace Aurigraph.Studies.Capacity.Questions;
 /// <param name="Problem">Why the first, or else the second, is not valid; otherwise empty.</param>
 internal sealed record CaseVariant(string Change, LoadedScenario? Written, LoadedScenario? Best, string Problem)
 {
+    /// <inheritdoc cref="StudyCase.ListedScheme"/>
+    private SignatureScheme? ListedScheme { get; init; }
+
+    /// <inheritdoc cref="StudyCase.IsAsDocumented"/>
+    private bool IsAsDocumented { get; init; }
+
     /// <summary>The row of a question. The question applies last, so that the best settings cannot undo it.</summary>
     public static CaseVariant Of(string change, Question question, LoadedScenario scenario, LoadedScenario? tuned)
     {
         string ofBest = "";
         LoadedScenario? written = question.Of(scenario, out string ofWritten), best = tuned is null ? null : question.Of(tuned, out ofBest);
-        return new CaseVariant(change, written, best, ofWritten.Length > 0 ? ofWritten : ofBest);
+        string? listed = OtherChoices.Listed(scenario, "crypto.scheme");
+        bool hasListed = listed is not null && question.Text.Split('=') is ["crypto.scheme" or "signatures", var name] && name == listed;
+        return new CaseVariant(change, written, best, ofWritten.Length > 0 ? ofWritten : ofBest)
+        {
+            ListedScheme = hasListed ? written?.Experiment.Crypto.Scheme : null,
+        };
     }
 
     /// <summary>The rows that every study has, as far as they are valid for its scenario and the user has not asked for them.</summary>
@@ -26,7 +39,10 @@ internal sealed record CaseVariant(string Change, LoadedScenario? Written, Loade
         LoadedScenario scenario, LoadedScenario? tuned, BestSettings? best, IReadOnlyList<Question> asked) =>
         OtherChoices.Of(scenario).Concat(UsualQuestions(scenario.Experiment)).Where(usual => !asked.Contains(new Question(usual.Setting)))
             .Select(usual => Of(usual.Change, new Question(usual.Setting), scenario, tuned))
-            .Where(variant => variant.Written is not null).Concat(OnOneServer(scenario, best));
+            .Where(variant => variant.Written is not null).Concat(OnOneServer(scenario, best)).Concat(AsDocumented(scenario));
+
+    /// <summary>A row of this case, with the marks by which the first screen finds it.</summary>
+    public StudyCase Marked(StudyCase row) => row with { ListedScheme = ListedScheme, IsAsDocumented = IsAsDocumented };
 
     private static IEnumerable<(string Change, string Setting)> UsualQuestions(ExperimentDefinition scenario)
     {
@@ -37,23 +53,33 @@ internal sealed record CaseVariant(string Change, LoadedScenario? Written, Loade
             yield return ("clients that use HTTP", "clients=http");
         if (scenario.Storage is { Engine: StateEngine.RocksDb, IsOnDisk: true })
             yield return ("LevelDB, which reads through free memory", "storage.engine=leveldb");
-        yield return ("cloud volumes", "disk=cloud-volume");
-        yield return ("SATA SSDs", "disk=sata-ssd");
-        yield return ("NVMe disks", "disk=nvme");
+        if (scenario.Costs.Name.StartsWith("skylake", StringComparison.Ordinal))
+            yield return ("a faster processor (AMD EPYC)", "processor=reference");
+        foreach (NamedDisk disk in NamedDisk.All)
+            yield return (disk.Words, $"disk={disk.Name}");
     }
 
     /// <summary>The catalog has some of its scenarios a second time, with all containers on one host.</summary>
     private static IEnumerable<CaseVariant> OnOneServer(LoadedScenario scenario, BestSettings? best)
     {
-        string name = $"{scenario.Experiment.Name}-one-host";
-        if (!Catalog.BuiltIn.Scenarios().Any(known => known.Name == name))
+        if (Sibling(scenario, "one-host") is not { Experiment.Deployment.Hosts: [Host host] } written)
             yield break;
-        ScenarioReading reading = ScenarioReader.ReadClosed(name, scenario.Overrides);
-        if (reading.Experiment is not { Deployment.Hosts: [Host host] } shared
-            || !shared.Deployment.AllNodes.SequenceEqual(scenario.Experiment.Deployment.AllNodes))
-            yield break;
-        var written = new LoadedScenario(name, [], shared, reading);
         yield return new CaseVariant($"all containers on one server with {host.Cores} cores", written,
             best is null ? null : DesignFile.Changed(written, best.Changes), "");
+    }
+
+    /// <summary>The catalog also keeps the caches and buffers of the owners' documents, where a scenario has smaller ones.</summary>
+    private static IEnumerable<CaseVariant> AsDocumented(LoadedScenario scenario) => Sibling(scenario, "as-written") is { } written
+        ? [new CaseVariant("the caches and buffers of the owners’ documents", written, null, "") { IsAsDocumented = true }] : [];
+
+    /// <summary>The scenario of the catalog whose name has a suffix more; null unless there is one with the same nodes.</summary>
+    private static LoadedScenario? Sibling(LoadedScenario scenario, string suffix)
+    {
+        string name = $"{scenario.Experiment.Name}-{suffix}";
+        if (!Catalog.BuiltIn.Scenarios().Any(known => known.Name == name))
+            return null;
+        ScenarioReading reading = ScenarioReader.ReadClosed(name, scenario.Overrides);
+        return reading.Experiment is { } sibling && sibling.Deployment.AllNodes.SequenceEqual(scenario.Experiment.Deployment.AllNodes)
+            ? new LoadedScenario(name, [], sibling, reading) : null;
     }
 }

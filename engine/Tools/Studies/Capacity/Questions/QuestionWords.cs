@@ -1,3 +1,4 @@
+using Aurigraph.Capacity.Hardware;
 using Aurigraph.Experiment;
 using Aurigraph.Runs;
 using Aurigraph.Scenarios;
@@ -11,7 +12,7 @@ internal static class QuestionWords
 {
     private static readonly OrderedDictionary<string, Translation> Words = new(StringComparer.Ordinal)
     {
-        ["disk"] = (scenario, name) => NamedDisk.All.First(disk => disk.Name == name).Settings(scenario),
+        ["disk"] = (scenario, name) => Disks(scenario, NamedDisk.All.First(disk => disk.Name == name)),
         ["processor"] = (scenario, table) => [$"costs={table}", "machine.coreSpeed=1", "machine.cryptoSpeed=1", .. DiskCosts(scenario)],
         ["network"] = Key("network"),
         ["cores"] = (scenario, cores) => Entries(scenario, _ => true).Select(entry => $"{entry}.cores={cores}"),
@@ -66,6 +67,16 @@ internal static class QuestionWords
                 yield return FormattableString.Invariant($"deployment.containers[{entry}]");
             first += count;
         }
+    }
+
+    /// <summary>The overrides that give every disk of a scenario the speed of a named one. Sizes stay as they are.</summary>
+    public static IEnumerable<string> Disks(LoadedScenario scenario, NamedDisk disk)
+    {
+        IEnumerable<string> hosts = from host in scenario.Experiment.Deployment.Hosts.Index()
+                                    where host.Item.Disk is not null
+                                    select FormattableString.Invariant($"deployment.hosts[{host.Index}].disk");
+        IEnumerable<string> volumes = Entries(scenario, container => container.Volume is not null).Select(entry => $"{entry}.volume");
+        return hosts.Concat(volumes).SelectMany(disk.At).Concat(disk.InCosts());
     }
 
     private static Translation Key(string path) => (_, value) => [$"{path}={value}"];

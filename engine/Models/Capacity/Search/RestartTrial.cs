@@ -1,0 +1,86 @@
+using Aurigraph.Capacity.Planning;
+using Aurigraph.Experiment;
+using Aurigraph.Experiment.Faults;
+using Aurigraph.Measurement;
+using Aurigraph.Units;
+
+namespace Aurigraph.Capacity.Search;
+
+/// <summary>Tests whether a design recovers from the restart of its leader. Close to the knee, commits go on, but nothing is left for
+/// working off the backlog, so nodes can stay behind for good.</summary>
+/// <param name="runner">Runs the simulations.</param>
+/// <param name="serviceLevel">The conditions that must hold again after the recovery.</param>
+/// <param name="design">The design.</param>
+/// <param name="highest">Its highest load, transactions per second; above 0.</param>
+/// <param name="undisturbed">One of its runs without faults, which shows how far nodes lag anyway.</param>
+internal sealed class RestartTrial(
+    IProbeRunner runner, IReadOnlyList<Threshold> serviceLevel, ExperimentDefinition design, double highest, RunResult undisturbed)
+{
+    private const string LagMetric = "node.lagMs.p95.max";
+    private const double RecoverySecondsMax = 20;
+
+    /// <summary>A guess at the time that a node takes to start and to reconnect, before it catches up.</summary>
+    private const double StartSeconds = 2;
+
+    private static readonly double[] Shares = [1, 0.9, 0.75, 0.5];
+    private static readonly Duration Outage = Duration.FromSeconds(3);
+
+    /// <summary>Whether a restart says anything about a design. Without syncs, it loses data by the user's choice.</summary>
+    public static bool Suits(ExperimentDefinition design) => design.Storage.Sync != SyncMode.None;
+
+    /// <summary>The condition under which all nodes count as caught up: a lag of under a second, or under twice that of a run without
+    /// faults.</summary>
+    public static Threshold CaughtUp(RunResult undisturbed)
+    {
+        double usualMs = undisturbed.Nodes.Select(node => node.LagMs.P95 ?? 0).DefaultIfEmpty().Max();
+        double seconds = Math.Max(1, Math.Ceiling(2 * usualMs / 1_000));
+        return new Threshold(FormattableString.Invariant($"{LagMetric} < {seconds}s"), LagMetric, "<", 1_000 * seconds);
+    }
+
+    /// <summary>The first of 100, 90, 75 and 50 % of a sustained load that recovers, transactions per second; 0 if none does.</summary>
+    public async Task<double> LoadAsync(double tps, CancellationToken cancellation)
+    {
+        foreach (double rate in Shares.Select(share => share < 1 ? SteadyLoad.RoundedDown(share * tps) : tps))
+        {
+            if (await FailureAsync(rate, cancellation).ConfigureAwait(false) is null)
+                return rate;
+        }
+        return 0;
+    }
+
+    /// <summary>The condition that still fails 20 s after the restart, at a load in transactions per second; null if none does.</summary>
+    /// <remarks>A design with much room is judged earlier, which saves time. If it fails then, it gets the whole 20 s.</remarks>
+    public async Task<string?> FailureAsync(double tps, CancellationToken cancellation)
+    {
+        double catchingUp = tps < highest ? Outage.Seconds * tps / (highest - tps) : double.PositiveInfinity;
+        double expected = Math.Ceiling(StartSeconds + catchingUp);
+        if (2 * expected <= RecoverySecondsMax && await FailureAfterAsync(expected, tps, cancellation).ConfigureAwait(false) is null)
+            return null;
+        return await FailureAfterAsync(RecoverySecondsMax, tps, cancellation).ConfigureAwait(false);
+    }
+
+    /// <summary>Counts, such as those of elections and rejections, include the outage itself.</summary>
+    private static bool IsOfWindow(Threshold condition) =>
+        condition.Metric.Contains("finality", StringComparison.Ordinal) || condition.Metric.Contains("latency", StringComparison.Ordinal);
+
+    private async Task<string?> FailureAfterAsync(double seconds, double tps, CancellationToken cancellation)
+    {
+        RunResult result = await runner.RunAsync(WithRestart(tps, Duration.FromSeconds(seconds)), cancellation).ConfigureAwait(false);
+        return result.Thresholds.FirstOrDefault(threshold => !threshold.Passed)?.Expression;
+    }
+
+    private ExperimentDefinition WithRestart(double tps, Duration recovery)
+    {
+        Duration quiet = SteadyRunner.FirstElection(design), crash = quiet + DesignTrial.Warmup;
+        Duration window = DesignTrial.FirstWindow(design, tps);
+        ExperimentDefinition steady = SteadyLoad.AtPeak(design, tps, design.Seed, quiet, DesignTrial.Warmup, Outage + recovery + window);
+        var target = new PlanTarget(steady.Workload.PeakRate, [.. serviceLevel.Where(IsOfWindow), CaughtUp(undisturbed)]);
+        return steady with
+        {
+            Warmup = crash + Outage + recovery,
+            Duration = window,
+            Faults = [new CrashFault(crash, "leader", Outage, null, null)],
+            Thresholds = target.Thresholds(window),
+        };
+    }
+}

@@ -1,0 +1,118 @@
+using Aurigraph.Capacity.Draws;
+using Aurigraph.Capacity.Hardware;
+using Aurigraph.Capacity.Study;
+using Aurigraph.Experiment;
+using Aurigraph.Reports.Capacity.Wording;
+using Aurigraph.Reports.Planning;
+using Aurigraph.Reports.Text;
+using Aurigraph.Units;
+
+namespace Aurigraph.Reports.Capacity.Decision;
+
+/// <summary>Says what the figures of a study assume: the hardware, the workload, and which of that is only a guess.</summary>
+internal static class Assumptions
+{
+    private const int GuessesMax = 3;
+    private const string SchemeKey = "crypto.scheme";
+
+    /// <summary>The values of <c>machine</c> in the reference cost tables. Any other table was measured where its user chose.</summary>
+    private static readonly string[] ReferenceMachine =
+    [
+        "2 cores, AMD EPYC (the costs of the node are converted from an Intel Xeon)",
+        "2 cores, AMD EPYC, Debian GNU/Linux 12 (bookworm), .NET 10.0.12",
+    ];
+
+    /// <summary>The hardware and the guesses that decide the figures, for the first screen.</summary>
+    public static string Deciding(StudyView view, ScenarioView scenario)
+    {
+        ExperimentDefinition design = scenario.Capacity.Experiment;
+        string[] assumed =
+        [
+            .. CoreWords.Of(design), .. Disks(design), $"{NumberFormat.Short(design.Workload.Accounts.Count)} accounts",
+            Signatures(design.Crypto.Scheme),
+            .. HasTestClients(design) ? ["clients that cost less than HTTP or gRPC"] : Array.Empty<string>(),
+        ];
+        string guessed = Guessed(scenario.Capacity) is [_, ..] guesses ? $" We guessed {LoadWords.List(guesses)}." : "";
+        string cut = view.Study.Cases.Any(row => row is { IsAsDocumented: true, Tps: 0 })
+            ? " The caches in the owners’ documents do not fit into memory, so we cut them." : "";
+        return $"They assume {LoadWords.List(assumed)}.{guessed}{cut}";
+    }
+
+    /// <summary>The workload from which the cases differ, as sentences.</summary>
+    public static string Workload(ExperimentDefinition scenario)
+    {
+        Workload load = scenario.Workload;
+        string[] choices =
+            [$"transactions of {NumberFormat.Bytes(load.MeanSize.Bytes)}", WorkloadWords.Contracts(load), WorkloadWords.Queries(load)];
+        string clients = scenario.Costs is not { Node.IsStated: true, Software: null } ? ""
+            : HasTestClients(scenario) ? " Clients use a cheap test protocol; HTTP and gRPC take more CPU time."
+            : $" {ClientWords.Of(load)}";
+        return $"Without a change, there are {LoadWords.List(choices)}.{clients}";
+    }
+
+    /// <summary>"Ed25519 signatures". The owners' documents know ML-DSA by its earlier name.</summary>
+    public static string Signatures(SignatureScheme scheme) => scheme switch
+    {
+        SignatureScheme.None => "no signatures",
+        SignatureScheme.Ed25519 or SignatureScheme.EcdsaP256 => $"{OrderWords.Scheme(scheme)} signatures",
+        _ => $"quantum-safe {OrderWords.Scheme(scheme)} (Dilithium) signatures",
+    };
+
+    /// <summary>What the figures "at best" assume beyond that, in one sentence; empty if there are none, or they assume nothing
+    /// more.</summary>
+    public static string AtBest(StudyView view)
+    {
+        ScenarioView[] tuned = [.. view.Scenarios.Where(scenario => scenario.Capacity.Tuned is not null)];
+        string[] assumed =
+        [
+            .. Where(HasFastCores, "a fast processor (AMD EPYC)"),
+            .. Where(best => !best.Storage.IsOnDisk, "transactions that use only the balance of an account"),
+        ];
+        return assumed.Length == 0 ? "" : $"The figures “at best” assume {string.Join(" and ", assumed)}.";
+
+        IEnumerable<string> Where(Func<ExperimentDefinition, bool> applies, string assumption)
+        {
+            string[] labels = [.. tuned.Where(scenario => applies(scenario.Capacity.Tuned!.Experiment)).Select(scenario => scenario.Label)];
+            if (labels.Length > 0)
+                yield return labels.Length == tuned.Length ? assumption : $"{assumption} for {LoadWords.List(labels)}";
+        }
+    }
+
+    private static bool HasTestClients(ExperimentDefinition scenario) =>
+        scenario is { Costs: { Node.IsStated: true, Software: null }, Workload.Protocol: ClientProtocol.Driver };
+
+    /// <summary>Empty if the containers have disks of different speeds.</summary>
+    private static IEnumerable<string> Disks(ExperimentDefinition design)
+    {
+        Deployment placed = design.Deployment;
+        DiskModel[] disks = [.. placed.Containers.Select(c => DiskModel.Of(design.Costs, c.Volume ?? placed.HostOf(c)?.Disk)).Distinct()];
+        return disks is not [{ Writes.IsUnlimited: false } disk] ? []
+            : [NamedDisk.All.FirstOrDefault(named => named.Resembles(disk))?.Words
+                ?? $"disks of {NumberFormat.ByteRate(disk.Writes.BytesPerSecond)}"];
+    }
+
+    /// <summary>The guessed inputs that explain much of the variance. Disks and signatures always count, because one of them limits
+    /// nearly every design.</summary>
+    private static string[] Guessed(ScenarioCapacity scenario)
+    {
+        if (scenario.Drawn is not { } drawn)
+            return [];
+        IReadOnlyList<InputSensitivity> deciding = drawn.Deciding(GuessesMax);
+        return
+        [
+            .. drawn.Inputs.Where(one => deciding.Contains(one) || UnknownCosts.IsOfDisk(one.Input.Path) || one.Input.Path == SchemeKey)
+                .Select(one => one.Input).Where(input => input.IsGuess).Select(Topic).Distinct(),
+        ];
+    }
+
+    private static string Topic(UncertainInput input) => input.Path switch
+    {
+        SchemeKey => "the signature scheme",
+        "crypto.verify" => "which nodes check signatures",
+        "workload.accounts.count" => "the number of accounts",
+        var path => UnknownCosts.IsOfDisk(path) ? "the disks" : $"the {CapacityWords.Input(input)}",
+    };
+
+    private static bool HasFastCores(ExperimentDefinition best) => best.Machine.CoreSpeed >= 1
+        && best.Costs is { Software: null, Machine: { } machine } && ReferenceMachine.Contains(machine, StringComparer.Ordinal);
+}

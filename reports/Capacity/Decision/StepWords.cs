@@ -1,0 +1,50 @@
+using Aurigraph.Capacity.Study;
+using Aurigraph.Experiment;
+using Aurigraph.Reports.Capacity.Wording;
+using Aurigraph.Units;
+
+namespace Aurigraph.Reports.Capacity.Decision;
+
+/// <summary>Puts the steps that follow the best settings into words.</summary>
+internal static class StepWords
+{
+    /// <summary>The name of the file that has the design of a step.</summary>
+    public static string FileOf(StepToTarget step) => $"{step.Design.Experiment.Name}-{CapacityReport.SuffixOf(step.Kind)}.yaml";
+
+    /// <summary>What to do, as an imperative clause.</summary>
+    public static string Action(StepToTarget step) => step.Kind switch
+    {
+        StepKind.Division => "divide the same cores and memory differently",
+        StepKind.Disks => "buy NVMe disks",
+        StepKind.Network => "buy faster network cards",
+        StepKind.Cores => "buy twice the cores",
+        _ => "buy twice the memory",
+    };
+
+    /// <summary>The action with the load that it gives.</summary>
+    public static string Sentence(StepToTarget step) => $"{CapacityWords.Capital(Action(step))}: {Load(step)}.";
+
+    /// <summary>All steps of a study in one sentence; empty if it has none.</summary>
+    public static string Summary(StudyView view)
+    {
+        string[] steps = [.. view.Study.Steps.Select((step, index) => $"{Load(step)} if you {(index > 0 ? "then " : "")}{Action(step)}")];
+        return steps.Length == 0 ? "" : $"{view.Subject!.Label} sustains {string.Join(", and ", steps)}.";
+    }
+
+    /// <summary>Whether the best settings or a step make the planned load of the subject safe.</summary>
+    public static bool ReachTarget(StudyView view) => view.Subject is { } subject
+        && (view.Study.Steps is [.., var last] ? last.Design : subject.Capacity.Tuned)?.RecommendedTps >= subject.Need;
+
+    /// <summary>The containers of a design, and the settings in which it differs from the step before, as sentences.</summary>
+    public static string Description(ExperimentDefinition before, ExperimentDefinition design) => $"{Containers(design)}."
+        + (SettingsWords.Phrases(before, design).ToList() is [_, ..] others ? $" {CapacityWords.Capital(LoadWords.List(others))}." : "");
+
+    private static string Containers(ExperimentDefinition design) => string.Join("; ",
+        from container in design.Deployment.Containers
+        group container by (container.Role, container.Cores, container.Memory) into same
+        select $"{Counted.Of(same.Count(), $"{CapacityWords.Role(same.Key.Role)} container")} with "
+            + $"{NumberFormat.Number(same.Key.Cores)} {(same.Key.Cores == 1 ? "core" : "cores")} and "
+            + NumberFormat.Bytes(same.Key.Memory.Bytes));
+
+    private static string Load(StepToTarget step) => $"{NumberFormat.Count(step.Design.SustainedTps)} TPS";
+}

@@ -1,0 +1,102 @@
+using System.Collections.Concurrent;
+using System.Globalization;
+using Aurigraph.Capacity.Planning;
+using Aurigraph.Capacity.Search;
+using Aurigraph.Capacity.Study;
+using Aurigraph.Experiment;
+using Aurigraph.Measurement;
+using Aurigraph.Reports.Judgement;
+using Aurigraph.Runs;
+using Aurigraph.Runs.Jobs;
+using Aurigraph.Studies.Capacity;
+using Aurigraph.Studies.Planning;
+using Aurigraph.Studies.Tests.Planning;
+using Xunit.Abstractions;
+using static System.FormattableString;
+
+namespace Aurigraph.Studies.Tests.Advice;
+
+/// <summary>Checks each answer of <c>capacity</c> and <c>plan</c> for generated scenarios by plain runs, which are five times as long,
+/// have another seed, and have the user's own load. The variable AURIGRAPH_ADVICE_SEED gives the study other scenarios.</summary>
+[Trait("Category", "slow")]
+public sealed class DrawnAdviceTests(ITestOutputHelper output)
+{
+    private const int Longer = 5;
+    private const string TwiceTooHigh = "TWICE TOO HIGH";
+
+    [Fact]
+    [Trait("Suite", "promises")]
+    public void The_advice_for_a_few_scenarios_holds() => Assert.Empty(Check(first: 1, count: 3).SelectMany(flaws => flaws));
+
+    [Fact]
+    public void The_advice_holds_for_57_of_60_scenarios_and_no_figure_is_twice_too_high()
+    {
+        static int Variable(string name, int usual) =>
+            Environment.GetEnvironmentVariable(name) is { } text ? int.Parse(text, CultureInfo.InvariantCulture) : usual;
+        int count = Variable("AURIGRAPH_ADVICE_COUNT", 60);
+
+        string[][] flaws = Check(Variable("AURIGRAPH_ADVICE_SEED", 101), count);
+
+        Assert.DoesNotContain(flaws.SelectMany(all => all), flaw => flaw.Contains(TwiceTooHigh, StringComparison.Ordinal));
+        Assert.InRange(flaws.Count(all => all.Length > 0), 0, count / 20);
+    }
+
+    private static IEnumerable<Answer> Answers(DrawnNeed need)
+    {
+        LoadedScenario scenario = need.Scenario;
+        IReadOnlyList<Threshold> level = [.. scenario.Experiment.Thresholds, new("lost == 0", "lost", "==", 0)];
+        var order = new StudyRequest(["drawn.yaml"], [], new CapacitySettings(level, 1) { PlansHardware = false }, "as stated");
+        CapacityStudy study = StudyRun.Execute(order, [scenario], new LocalRunner(1), null, null, CancellationToken.None);
+        ScenarioCapacity found = study.Scenarios[0];
+        if (found.Knee is { } knee)
+            yield return new Answer("as written", scenario.Reading.ResolvedYaml, knee.Mid, IsHighest: true, found.RecoveringTps);
+        foreach ((string name, BestSettings? design) in study.Steps.Select(s => ($"{s.Kind}", (BestSettings?)s.Design)).Prepend(("best", found.Tuned)))
+        {
+            if (design is not null)
+                yield return new Answer(name, design.ScenarioText!, design.SustainedTps, IsHighest: true, design.RecommendedTps);
+        }
+        var target = new PlanTarget(TracePeak.Rate(scenario.Experiment.Workload), scenario.Experiment.Thresholds);
+        var search = new PlanRun(scenario, target, GivenNeeds.OnAws, new LocalRunner(1)) { IsBrief = true };
+        if (search.FindAsync(null).GetAwaiter().GetResult().Order is { Qualifies: true } bought)
+            yield return new Answer("order", DesignFile.Read(scenario, bought.Design).ResolvedYaml, need.Tps, IsHighest: false, need.Tps);
+    }
+
+    private static IEnumerable<string> Flaws(DrawnNeed need, Answer answer)
+    {
+        if (Failure(need, answer, 0.9 * answer.Tps) is { } failure)
+            yield return $"90 % fails: {failure}{(Failure(need, answer, answer.Tps / 2) is null ? "" : $" {TwiceTooHigh}")}";
+        if (answer.IsHighest && Failure(need, answer, 1.25 * answer.Tps) is null)
+            yield return "125 % is sustained";
+        // The window begins 21 s after the restart, and has two of the scenario's periods.
+        string[] restart = ["faults=[{at: 12s, crash: leader, restartAfter: 3s}]", "warmup=36s", "duration=24s"];
+        if (answer.RecoveringTps is > 0 and double tps && Failure(need, answer, tps, restart) is { } stuck)
+            yield return Invariant($"no recovery at {tps:0}: {stuck}");
+    }
+
+    /// <summary>Why a design does not sustain a load; null if it does.</summary>
+    private static string? Failure(DrawnNeed need, Answer answer, double tps, params string[] more)
+    {
+        string limits = need.Settings.Single(setting => setting.StartsWith("thresholds=", StringComparison.Ordinal));
+        LoadedScenario plain = DrawnNeed.Read(answer.Scenario, [.. need.Load(tps, Longer), limits, "seed=777", .. more]);
+        RunResult run = Simulator.Run(plain, null, null, CancellationToken.None).Result;
+        double final = run.Finality.Count / (run.Throughput.OfferedTps * plain.Experiment.Duration.Seconds);
+        return RunJudgement.Holds(run) && final >= 0.999 ? null
+            : Invariant($"{RunJudgement.Finding(run)}, {final:P1} final, {run.Thresholds[0].Expression} is {run.Thresholds[0].Actual:0}");
+    }
+
+    /// <summary>The flaws of the answers for each scenario.</summary>
+    private string[][] Check(int first, int count) =>
+        [.. Partitioner.Create(Enumerable.Range(first, count).ToArray(), loadBalance: true).AsParallel().Select(seed =>
+        {
+            var need = DrawnNeed.Of(seed);
+            Answer[] answers = [.. Answers(need)];
+            string[] flaws = [.. answers.SelectMany(answer => Flaws(need, answer).Select(flaw => $"seed {seed}, {answer.Name}: {flaw}"))];
+            string figures = string.Join(", ", answers.Select(a => Invariant($"{a.Name} {a.Tps:0} (recovers at {a.RecoveringTps:0})")));
+            string scenario = flaws.Length == 0 ? "" : $"\n  {string.Join(" ; ", need.Scenario.Overrides)}";
+            output.WriteLine($"seed {seed}: {figures}{string.Concat(flaws.Select(flaw => $"\n  FLAW {flaw}"))}{scenario}");
+            return flaws;
+        })];
+
+    /// <summary>A figure with the text of its scenario. Loads are mean rates in transactions per second.</summary>
+    private sealed record Answer(string Name, string Scenario, double Tps, bool IsHighest, double? RecoveringTps);
+}
