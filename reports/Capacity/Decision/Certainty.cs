@@ -20,7 +20,7 @@ internal static class Certainty
     }
 
     private static string Peak(Workload load) => TracePeak.Factor(load) is > 1 and double factor
-        ? FormattableString.Invariant($"Loads are means of the trace, and were tested at its peak, which is {factor:0.##} times as high.")
+        ? FormattableString.Invariant($"Loads are means of the trace, and were tested with its peak of {factor:0.##} times the mean.")
         : "";
 
     /// <summary>The table has the size of the error. This says what that range does not cover.</summary>

@@ -3,7 +3,7 @@ using Aurigraph.Capacity.Planning;
 using Aurigraph.Capacity.Study;
 using Aurigraph.Reports.Capacity.Decision;
 using Aurigraph.Reports.Capacity.Tables;
-using Aurigraph.Reports.Horizons;
+using Aurigraph.Reports.Capacity.Wording;
 
 namespace Aurigraph.Reports.Capacity.Document;
 
@@ -50,10 +50,11 @@ public static partial class CapacityDocument
             ["rollOut"] = CapacityTables.Go(view.Decision.Verdict),
             ["reason"] = view.Reason,
             ["recoveringTps"] = Number(design.RecoveringTps),
-            ["limit"] = design.Limit is { } limit ? Of(limit) : null,
-            ["memory"] = Memory(design),
-            ["writtenBytesPerDay"] = Of(DailyWrites.Of(view)),
-            ["horizon"] = design.Horizon is { } horizon ? HorizonDocument.Of(horizon) : null,
+            ["limit"] = design.Limit is null ? null : CapacityFindings.FirstLimit(view),
+            ["memoryPeak"] = Number(view.Fullest?.Peak),
+            ["memoryLimit"] = Number(view.Fullest?.Limit),
+            ["archiveBytesPerDay"] = Number(DailyWrites.Of(view)?.Archive),
+            ["horizon"] = design.Horizon?.Sentence,
         };
     }
 }

@@ -32,7 +32,8 @@ public sealed class FindingsTests
         page.HasPart("cause", [Sentence(report, "**Cause:** ")]);
         page.HasPart("contrast", Table(report, "## Why "));
         page.HasPart("settings", Columns(Table(report, "## The best "),
-            ["Scenario", "TPS", "Likely range", "Recovers at", "Settings", "What you give up"]));
+            ["Scenario", "TPS", "Model’s error", "Recovers at", "Settings", "What you give up"]));
+        page.HasPart("way", Columns(Table(report, "## The way "), ["Step", "TPS", "Recovers at", "Design"]));
         page.HasPart("cases", Table(report, "## Option B if "));
         page.HasPart("price", [price]);
 

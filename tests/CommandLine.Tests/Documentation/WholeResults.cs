@@ -61,7 +61,7 @@ internal static class WholeResults
 
     public static void WriteStudy(string folder)
     {
-        CapacityStudy study = SampleDecisions.Tuned(SampleDecisions.Searched(SampleStudies.Drawn(50)), 350_000);
+        CapacityStudy study = SampleDecisions.Advised(SampleDecisions.Tuned(SampleDecisions.Searched(SampleStudies.Drawn(50)), 350_000), 600_000);
         Duration outage = SampleResult.Experiment.Duration;
         var confirming = new ConfirmingRun
         {

@@ -77,6 +77,32 @@ internal static class SampleDecisions
         };
     }
 
+    /// <summary>A tuned study whose best settings were judged, with a division that sustains a load, and a simulated case.</summary>
+    public static CapacityStudy Advised(CapacityStudy tuned, double divided)
+    {
+        ScenarioCapacity subject = tuned.Subject!;
+        BestSettings Judged(double tps) => subject.Tuned! with
+        {
+            SustainedTps = tps,
+            Judged = subject with
+            {
+                Experiment = subject.Tuned.Experiment, Knee = new(tps, tps, tps, tps, tps), Likely = new(0.5 * tps, 1.5 * tps),
+                RecoveringTps = Math.Min(tps, subject.Experiment.Workload.PeakRate), Horizon = Horizon, Tuned = null,
+            },
+        };
+        BestSettings best = Judged(subject.Tuned!.SustainedTps);
+        var asked = new StudyCase("disk=nvme", 3_000, 4_000)
+        {
+            IsSimulated = true, IsAsked = true, Written = best.Judged, Best = best.Judged, Files = [new("what-if-1.yaml", SampleResult.Yaml)],
+        };
+        return tuned with
+        {
+            Scenarios = [.. tuned.Scenarios.Select(s => s == subject ? s with { Tuned = best, RecoveringTps = 1 } : s)],
+            Steps = [new(StepKind.Division, Judged(divided))],
+            Cases = [.. tuned.Cases, asked],
+        };
+    }
+
     private static ExperimentDefinition PlanningAMillion(ExperimentDefinition experiment) => experiment with
     {
         Workload = experiment.Workload with { Stages = [new(Duration.Zero, experiment.LoadTime, new Rate(1e6), new Rate(1e6))] },

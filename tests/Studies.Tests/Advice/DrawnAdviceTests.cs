@@ -2,6 +2,7 @@ using System.Collections.Concurrent;
 using System.Globalization;
 using Aurigraph.Capacity.Planning;
 using Aurigraph.Capacity.Search;
+using Aurigraph.Capacity.SteadyStates;
 using Aurigraph.Capacity.Study;
 using Aurigraph.Experiment;
 using Aurigraph.Measurement;
@@ -45,21 +46,27 @@ public sealed class DrawnAdviceTests(ITestOutputHelper output)
     {
         LoadedScenario scenario = need.Scenario;
         IReadOnlyList<Threshold> level = [.. scenario.Experiment.Thresholds, new("lost == 0", "lost", "==", 0)];
-        var order = new StudyRequest(["drawn.yaml"], [], new CapacitySettings(level, 1) { PlansHardware = false }, "as stated");
-        CapacityStudy study = StudyRun.Execute(order, [scenario], new LocalRunner(1), null, null, CancellationToken.None);
-        ScenarioCapacity found = study.Scenarios[0];
+        var settings = new CapacitySettings(level, SeedCount: 1);
+        // These are the parts of a study that give figures. Its ranges and curves would double the time.
+        var probes = new SimulatedProbes(1, null);
+        var designs = new BetterDesigns(scenario, settings, probes);
+        ScenarioCapacity found = Result(new DesignJudge(probes, settings, scenario.Experiment, new ProbeLog()).JudgeAsync(default));
         if (found.Knee is { } knee)
             yield return new Answer("as written", scenario.Reading.ResolvedYaml, knee.Mid, IsHighest: true, found.RecoveringTps);
-        foreach ((string name, BestSettings? design) in study.Steps.Select(s => ($"{s.Kind}", (BestSettings?)s.Design)).Prepend(("best", found.Tuned)))
+        if (Result(designs.SettingsAsync(found, default)) is { } best)
         {
-            if (design is not null)
-                yield return new Answer(name, design.ScenarioText!, design.SustainedTps, IsHighest: true, design.RecommendedTps);
+            found = found with { Tuned = best };
+            yield return Answer.Of("best settings", best);
         }
+        foreach (StepToTarget step in Result(designs.StepsAsync(found, _ => { }, default)))
+            yield return Answer.Of($"step {step.Kind}", step.Design);
         var target = new PlanTarget(TracePeak.Rate(scenario.Experiment.Workload), scenario.Experiment.Thresholds);
         var search = new PlanRun(scenario, target, GivenNeeds.OnAws, new LocalRunner(1)) { IsBrief = true };
-        if (search.FindAsync(null).GetAwaiter().GetResult().Order is { Qualifies: true } bought)
+        if (Result(search.FindAsync(null)).Order is { Qualifies: true } bought)
             yield return new Answer("order", DesignFile.Read(scenario, bought.Design).ResolvedYaml, need.Tps, IsHighest: false, need.Tps);
     }
+
+    private static T Result<T>(Task<T> work) => work.GetAwaiter().GetResult();
 
     private static IEnumerable<string> Flaws(DrawnNeed need, Answer answer)
     {
@@ -80,23 +87,38 @@ public sealed class DrawnAdviceTests(ITestOutputHelper output)
         LoadedScenario plain = DrawnNeed.Read(answer.Scenario, [.. need.Load(tps, Longer), limits, "seed=777", .. more]);
         RunResult run = Simulator.Run(plain, null, null, CancellationToken.None).Result;
         double final = run.Finality.Count / (run.Throughput.OfferedTps * plain.Experiment.Duration.Seconds);
-        return RunJudgement.Holds(run) && final >= 0.999 ? null
-            : Invariant($"{RunJudgement.Finding(run)}, {final:P1} final, {run.Thresholds[0].Expression} is {run.Thresholds[0].Actual:0}");
+        if (!RunJudgement.Holds(run) || run.Stranded is not null || final < 0.999)
+            return Invariant($"{RunJudgement.Finding(run)}, {final:P1} final, {run.Thresholds[0].Expression} is {run.Thresholds[0].Actual:0}");
+        // A store that cannot keep up with merging still commits for minutes.
+        SteadinessSeries series = run.Steadiness!;
+        FillTrend? filling = FillTrend.First(series.Fills, series.SamplesBefore(plain.Experiment.Warmup), series.StepSeconds);
+        return filling is { IsDoubtful: false } ? $"{filling.Series.Quantity} keeps growing" : null;
     }
 
     /// <summary>The flaws of the answers for each scenario.</summary>
     private string[][] Check(int first, int count) =>
-        [.. Partitioner.Create(Enumerable.Range(first, count).ToArray(), loadBalance: true).AsParallel().Select(seed =>
+        [.. Partitioner.Create(Enumerable.Range(first, count), EnumerablePartitionerOptions.NoBuffering).AsParallel()
+            .Select(seed => Check(seed))];
+
+    private string[] Check(int seed)
+    {
+        var need = DrawnNeed.Of(seed);
+        output.WriteLine($"seed {seed} is {string.Join(" ; ", need.Scenario.Overrides)}");
+        List<string> flaws = [];
+        foreach (Answer answer in Answers(need))
         {
-            var need = DrawnNeed.Of(seed);
-            Answer[] answers = [.. Answers(need)];
-            string[] flaws = [.. answers.SelectMany(answer => Flaws(need, answer).Select(flaw => $"seed {seed}, {answer.Name}: {flaw}"))];
-            string figures = string.Join(", ", answers.Select(a => Invariant($"{a.Name} {a.Tps:0} (recovers at {a.RecoveringTps:0})")));
-            string scenario = flaws.Length == 0 ? "" : $"\n  {string.Join(" ; ", need.Scenario.Overrides)}";
-            output.WriteLine($"seed {seed}: {figures}{string.Concat(flaws.Select(flaw => $"\n  FLAW {flaw}"))}{scenario}");
-            return flaws;
-        })];
+            output.WriteLine(Invariant($"seed {seed}, {answer.Name}: {answer.Tps:0} TPS, recovers at {answer.RecoveringTps:0}"));
+            flaws.AddRange(Flaws(need, answer).Select(flaw => $"FLAW in seed {seed}, {answer.Name}: {flaw}"));
+        }
+        flaws.ForEach(output.WriteLine);
+        output.WriteLine($"seed {seed} is done");
+        return [.. flaws];
+    }
 
     /// <summary>A figure with the text of its scenario. Loads are mean rates in transactions per second.</summary>
-    private sealed record Answer(string Name, string Scenario, double Tps, bool IsHighest, double? RecoveringTps);
+    private sealed record Answer(string Name, string Scenario, double Tps, bool IsHighest, double? RecoveringTps)
+    {
+        public static Answer Of(string name, BestSettings design) =>
+            new(name, design.ScenarioText!, design.SustainedTps, IsHighest: true, design.RecommendedTps);
+    }
 }

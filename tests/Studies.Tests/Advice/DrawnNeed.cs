@@ -46,7 +46,8 @@ internal sealed record DrawnNeed(string[] Settings, int Tps, string Arrival, int
         string arrival = Pick("poisson", "poisson", "trace", "{burst: {factor: 3, on: 1s, off: 3s}}", "{burst: {factor: 2, on: 2s, off: 10s}}");
         int peak = Pick(2, 3, 4, 5), height = Pick(2, 4);
         int[] trace = arrival == "trace" ? [.. Enumerable.Range(0, LoadSeconds / 2).Select(step => step == peak ? height : 1)] : [];
-        return new DrawnNeed(settings, Pick(300, 1_000, 3_000, 8_000), arrival, trace);
+        // Between regions, a higher load would need an order of dozens of machines.
+        return new DrawnNeed(settings, Math.Min(Pick(300, 1_000, 3_000, 8_000), hasRegions ? 1_000 : 8_000), arrival, trace);
     }
 
     public static LoadedScenario Read(string text, string[] overrides)

@@ -39,6 +39,27 @@ public sealed class TracePeakTests
     }
 
     [Fact]
+    public void The_worst_stretch_has_both_a_spike_and_a_plateau_that_lie_far_apart()
+    {
+        ExperimentDefinition scenario = ScenarioReader.ReadText(Rush, "rush.yaml", ["duration=98s"]).Experiment!;
+        double[] trace = [.. Enumerable.Range(0, 100).Select(at => at == 10 ? 8.0 : at is >= 50 and < 80 ? 5 : 1)];
+
+        var stretch = WorstStretch.Of(scenario.Workload with { Trace = trace });
+
+        Assert.Equal(8 / trace.Average(), stretch.Factors[0], 6);
+        Assert.Equal(5 / trace.Average(), stretch.Mean, 6);
+    }
+
+    [Fact]
+    public async Task A_peak_that_ends_before_its_queue_breaks_the_limit_is_sustained()
+    {
+        // The peak brings 1,100 TPS for two seconds, which leaves a queue of about a quarter of a second.
+        var probe = new LoadProbe(new SimulatedProbes(1, null), [new("finality.p95 < 1s", "finality.p95", "<", 1_000)]);
+
+        Assert.True((await probe.AskAsync(WithPeakAt(6), 220, 1, CancellationToken.None)).IsSustained);
+    }
+
+    [Fact]
     public void A_plan_aims_at_the_peak() => Assert.Equal("1500/s", TargetReading.StatedIn(WithPeakAt(6)));
 
     /// <summary>For two seconds, the load is five times the mean.</summary>

@@ -79,7 +79,7 @@ public sealed record DesignTrial(
         SteadyRun run = await Run(Warmup, first).ConfigureAwait(false);
         if (SteadyState.Judge(run.Experiment, run.Result, Slack) is { IsDoubtful: true } or { Outcome: SteadyOutcome.Unsettled }
             || MayFailByChance(run.Experiment, run.Result))
-            run = await Run(Warmup * 2L, LoadProbe.WholePeriods(design, first + (Window * 2L))).ConfigureAwait(false);
+            run = await Run(Warmup * 2L, LoadPeriods.Whole(design.Workload, first + (Window * 2L))).ConfigureAwait(false);
         string? failure = FailureOf(run.Experiment, run.Result);
         HorizonVerdict? horizon = failure is not null ? null
             : Horizons.Horizon.Judge(run.Experiment, run.Result, rules.Horizon ?? Horizons.Horizon.DefaultFor(design));
@@ -127,7 +127,7 @@ public sealed record DesignTrial(
             .Where(store => store.HasStore && store.CheckpointNs(design.Costs.Node, tps * interval.Seconds) > interval.Nanoseconds)
             .Select(store => 2 * store.CheckpointTransactionsMax / tps).DefaultIfEmpty().Max();
         double seconds = Math.Max(2 * filling, design.Storage.CheckpointInterval?.Seconds ?? 0);
-        return LoadProbe.WholePeriods(design, Duration.FromSeconds(Math.Clamp(Math.Ceiling(seconds), Window.Seconds, 60)));
+        return LoadPeriods.Whole(design.Workload, Duration.FromSeconds(Math.Clamp(Math.Ceiling(seconds), Window.Seconds, 60)));
     }
 
     internal static string? FailureOf(ExperimentDefinition experiment, RunResult result) =>

@@ -64,7 +64,7 @@ internal sealed class LossRuns(IProbeRunner runner, SteadyRun whole, PlanTarget 
     private async Task<LossTrial> LoseAsync(string victim, Duration recovery, Duration window, ulong seedOffset)
     {
         ExperimentDefinition design = whole.Experiment;
-        window = LoadProbe.WholePeriods(design, window);
+        window = LoadPeriods.Whole(design.Workload, window);
         if (design.Workload.FailsOver && Admits(victim))
             recovery += GatewayChecks.FailoverDelay * design.Live.Slowdown;
         ExperimentDefinition experiment =

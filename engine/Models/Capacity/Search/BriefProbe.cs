@@ -27,14 +27,16 @@ internal sealed class BriefProbe(IProbeRunner runner, IReadOnlyList<Threshold> s
     public async Task<BriefAnswer> AskAsync(ExperimentDefinition scenario, double rate, ulong seed, CancellationToken cancellation)
     {
         Duration window = pace.Window(rate) * ThroughputWatch.Reserve;
+        // The window is too short for the shape of a trace, so its peak stands for it.
+        double peak = TracePeak.Factor(scenario.Workload);
         SteadyRun run = await new SteadyRunner(runner, EarlyEnd.Measured)
-            .RunAsync(scenario, rate, seed, pace.Warmup, window, serviceLevel, cancellation).ConfigureAwait(false);
+            .RunAsync(TracePeak.Even(scenario), rate * peak, seed, pace.Warmup, window, serviceLevel, cancellation).ConfigureAwait(false);
         (RunResult result, SteadinessSeries series) = (run.Result, run.Result.Steadiness!);
         // A slope depends less than a count on where the ends of the window fall between two commits.
         double[] final = [.. series.Final.Skip(series.SamplesBefore(run.Experiment.Warmup) - 1).Select(n => (double)n)];
         double throughput = Math.Max(0, Math.Min(BacklogTrend.Of(final, series.StepSeconds).Slope, OfSlowestNode(run, series)));
         (SteadyOutcome outcome, string reason) = Judge(result, throughput);
-        throughput /= TracePeak.Factor(scenario.Workload);
+        throughput /= peak;
         double seconds = Math.Round((final.Length - 1) * series.StepSeconds, 1);
         var probe = new Probe(rate, seed, seconds, throughput, result.Finality, outcome == SteadyOutcome.Sustained, reason)
         {

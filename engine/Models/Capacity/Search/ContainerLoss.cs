@@ -33,7 +33,7 @@ internal static class ContainerLoss
             return null;
         string container = scenario.Deployment.ContainerOf(leading.Leader).Id;
         ExperimentDefinition experiment =
-            SteadyLoad.AtPeak(scenario, rate, undisturbed.Result.Seed, undisturbed.Quiet, warmup, before + After) with
+            SteadyLoad.AtWorst(scenario, rate, undisturbed.Result.Seed, undisturbed.Quiet, warmup, before + After) with
         {
             Faults = [new CrashFault(at, container, null, null, null)],
             Thresholds = [],

@@ -95,7 +95,7 @@ public sealed class DesignJudge(IProbeRunner runner, CapacitySettings settings, 
     /// <summary>Finds the knee with runs of a given length; null to bisect.</summary>
     internal Task<FirstKnee> FirstAsync(ShortRuns? pace, CancellationToken cancellation)
     {
-        double highest = Math.Min(ScenarioSearch.RateMax, Bound * 4);
+        double highest = Math.Min(ScenarioSearch.RateMax, Bound * TracePeak.Factor(design.Workload) * 4);
         var search = new FirstKneeSearch(runner.For(ProbePurpose.Knee), settings, design, log, Lowest, highest);
         return pace is null ? search.BisectAsync(Guess, cancellation) : search.MeasureAsync(Guess, Ceilings, pace, cancellation);
     }
@@ -112,8 +112,7 @@ public sealed class DesignJudge(IProbeRunner runner, CapacitySettings settings, 
             ? Task.FromResult(Without(CapacityOutcome.Unbounded,
                 Text($"the service level still holds at {knee:0} transactions per second, the highest rate tried")))
             : AtKneeAsync(first, knee, cancellation);
-        Task<HorizonVerdict> horizon =
-            HorizonProbe.JudgeAsync(runner.For(ProbePurpose.Load), settings, design, first.Run!, first.TrustedPace, cancellation);
+        Task<HorizonVerdict> horizon = HorizonProbe.JudgeAsync(runner.For(ProbePurpose.Load), settings, design, first, cancellation);
         await Task.WhenAll(found, horizon).ConfigureAwait(false);
         return await found.ConfigureAwait(false)
             with { Horizon = await horizon.ConfigureAwait(false), FallbackReason = first.FallbackReason };

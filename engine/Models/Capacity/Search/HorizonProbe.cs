@@ -11,20 +11,18 @@ internal static class HorizonProbe
     /// <param name="runner">Runs the probe.</param>
     /// <param name="settings">Service level and horizon.</param>
     /// <param name="scenario">The scenario.</param>
-    /// <param name="highest">The run that sustained the highest load.</param>
-    /// <param name="pace">How short runs can be; null for a whole probe.</param>
+    /// <param name="first">Its highest sustained load, and the run that sustained it.</param>
     /// <param name="cancellation">Cancels the probe.</param>
     public static async Task<HorizonVerdict> JudgeAsync(
-        IProbeRunner runner, CapacitySettings settings, ExperimentDefinition scenario, SteadyRun highest, ShortRuns? pace,
-        CancellationToken cancellation)
+        IProbeRunner runner, CapacitySettings settings, ExperimentDefinition scenario, FirstKnee first, CancellationToken cancellation)
     {
-        SteadyRun judged = highest;
-        double planned = scenario.Workload.PeakRate;
-        // Disks fill at the mean rate of a trace, whereas the highest run is at its peak.
-        planned = Math.Min(planned, highest.Experiment.Workload.PeakRate / TracePeak.Factor(scenario.Workload));
-        if (planned > 0 && planned < highest.Experiment.Workload.PeakRate)
+        (SteadyRun judged, double highest) = (first.Run!, first.Bracket.Sustained!.Value);
+        double planned = scenario.Workload.PeakRate > 0 ? Math.Min(scenario.Workload.PeakRate, highest) : highest;
+        // Disks fill at the mean rate of a trace, whereas the highest run has its worst stretch.
+        if (planned < highest || scenario.Workload.Trace is not null)
         {
-            LoadProbe probe = pace is null ? new(runner, settings.Conditions) : LoadProbe.Short(runner, settings.Conditions, pace);
+            LoadProbe probe =
+                first.TrustedPace is { } pace ? LoadProbe.Short(runner, settings.Conditions, pace) : new(runner, settings.Conditions);
             await (probe with { Sustained = run => judged = run })
                 .AskAsync(TracePeak.Even(scenario), planned, settings.FirstSeed(scenario), cancellation).ConfigureAwait(false);
         }

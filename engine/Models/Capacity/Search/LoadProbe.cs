@@ -25,6 +25,7 @@ public sealed record LoadProbe(IProbeRunner Runner, IReadOnlyList<Threshold> Ser
     private static readonly Duration WarmupMin = Duration.FromSeconds(2);
     private static readonly Duration UsualWindowMin = Duration.FromSeconds(4);
     private static readonly Duration ShortWindowMax = Duration.FromSeconds(60);
+    private static readonly Duration RepeatedPeriodMax = Duration.FromSeconds(15);
     private static readonly Duration LongWindowMin = Duration.FromSeconds(16);
     private static readonly Duration LongWindowMax = Duration.FromSeconds(64);
 
@@ -39,8 +40,8 @@ public sealed record LoadProbe(IProbeRunner Runner, IReadOnlyList<Threshold> Ser
 
     private Duration? Warmup { get; init; }
 
-    /// <summary>Whether a window lasts until a whole checkpoint has been written.</summary>
-    private bool CoversCheckpoints { get; init; } = true;
+    /// <summary>Whether the load is so low that a window needs neither a whole checkpoint nor a second period.</summary>
+    private bool IsGlance { get; init; }
 
     private Duration WindowMin { get; init; } = UsualWindowMin;
 
@@ -79,7 +80,7 @@ public sealed record LoadProbe(IProbeRunner Runner, IReadOnlyList<Threshold> Ser
             Warmup = pace.Warmup,
             WindowMin = pace.WindowMin,
             TransactionsMin = GlanceTransactions,
-            CoversCheckpoints = false,
+            IsGlance = true,
         };
 
     /// <summary>Tests one rate.</summary>
@@ -90,8 +91,15 @@ public sealed record LoadProbe(IProbeRunner Runner, IReadOnlyList<Threshold> Ser
     public async Task<Probe> AskAsync(ExperimentDefinition scenario, double rate, ulong seed, CancellationToken cancellation)
     {
         var window = Duration.Max(WindowMin, Duration.Min(ShortWindowMax, Duration.FromSeconds(TransactionsMin / rate)));
-        if (CoversCheckpoints && scenario.Storage is { WritesWholeCheckpoints: true, CheckpointInterval: { } interval })
+        if (!IsGlance && scenario.Storage is { WritesWholeCheckpoints: true, CheckpointInterval: { } interval })
             window = Duration.Max(window, Duration.Min(ShortWindowMax, interval));
+        double slack = Slack;
+        if (LoadPeriods.Of(scenario.Workload) is { } period)
+        {
+            // Finality never settles under such a load. A second period shows whether the first has left a backlog.
+            slack = Math.Max(slack, Planning.DesignTrial.Slack);
+            window = IsGlance || period > RepeatedPeriodMax ? window : Duration.Max(window, period * 2L);
+        }
         var settles = Duration.Max(LongWindowMin, Duration.Min(LongWindowMax, Duration.FromSeconds(TransactionsMax / rate)));
         Duration longest = WindowMax is { } stated ? Duration.Max(stated, window)
             : Duration.Max(Duration.Max(settles, window * 4L), scenario.Duration);
@@ -99,9 +107,9 @@ public sealed record LoadProbe(IProbeRunner Runner, IReadOnlyList<Threshold> Ser
         var steady = new SteadyRunner(Runner, StopsEarly ? EarlyEnd.Hopeless : EarlyEnd.Never);
         for (int atLongest = 0; ;)
         {
-            SteadyRun run = await steady.RunAsync(scenario, rate, seed, warmup, WholePeriods(scenario, window), ServiceLevel, cancellation)
-                .ConfigureAwait(false);
-            SteadyVerdict verdict = HeldUp(run.Experiment) ?? SteadyState.Judge(run.Experiment, run.Result, Slack);
+            window = LoadPeriods.Whole(scenario.Workload, window);
+            SteadyRun run = await steady.RunAsync(scenario, rate, seed, warmup, window, ServiceLevel, cancellation).ConfigureAwait(false);
+            SteadyVerdict verdict = HeldUp(run) ?? SteadyState.Judge(run.Experiment, run.Result, slack);
             // A window that is not even twice as long would cost a whole run and tell little more.
             bool over = window * 2L > longest && (verdict.WarmupSeconds is null || ++atLongest > LongestWindowRepeats);
             if ((verdict.Outcome != SteadyOutcome.Unsettled && !verdict.IsDoubtful) || over)
@@ -109,7 +117,7 @@ public sealed record LoadProbe(IProbeRunner Runner, IReadOnlyList<Threshold> Ser
                 if (verdict.Outcome == SteadyOutcome.Sustained)
                     Sustained?.Invoke(run);
                 Probe answer = Answer(rate, seed, window, run.Result, verdict);
-                return answer with { CommittedTps = answer.CommittedTps / TracePeak.Factor(scenario.Workload) };
+                return answer with { CommittedTps = answer.CommittedTps / WorstStretch.Of(scenario.Workload).Mean };
             }
             if (verdict.WarmupSeconds is { } start)
                 warmup = Duration.Max(warmup, Duration.Min(longest, Duration.FromSeconds(Math.Ceiling(start)) - run.Quiet));
@@ -117,18 +125,16 @@ public sealed record LoadProbe(IProbeRunner Runner, IReadOnlyList<Threshold> Ser
         }
     }
 
-    /// <summary>For a load in bursts, extends the window to whole periods. Otherwise its variation would look like a growing
-    /// backlog.</summary>
-    internal static Duration WholePeriods(ExperimentDefinition scenario, Duration window) => scenario.Workload.Burst is { } burst
-        ? (burst.On + burst.Off) * (long)Math.Ceiling(window.Seconds / (burst.On + burst.Off).Seconds)
-        : window;
-
-    /// <summary>A window may hold none of the rare calls that break a limit on finality in the long run.</summary>
-    private SteadyVerdict? HeldUp(ExperimentDefinition steady)
+    /// <summary>A window may hold none of the rare calls that break a limit on finality in the long run. A transaction that waits for one
+    /// also takes the usual time.</summary>
+    private SteadyVerdict? HeldUp(SteadyRun run)
     {
-        double tps = steady.Workload.PeakRate;
-        var calls = LongCalls.Of(steady, tps);
-        return new Planning.PlanTarget(tps, ServiceLevel).FinalityLimits.Where(limit => calls.Wait(limit.Share) > limit.Seconds)
+        Workload load = run.Experiment.Workload;
+        double unevenness = load.Trace is { } trace ? trace.Average(value => value * value) / Math.Pow(trace.Average(), 2) : 1;
+        var calls = LongCalls.Of(run.Experiment, load.PeakRate * unevenness);
+        double usual = (run.Result.Finality.P50 ?? 0) / 1e3;
+        return new Planning.PlanTarget(load.PeakRate, ServiceLevel).FinalityLimits
+            .Where(limit => calls.Wait(limit.Share) > Math.Max(usual, limit.Seconds - usual))
             .Select(limit => new SteadyVerdict(SteadyOutcome.MissesServiceLevel, $"{limit.Expression} fails: {calls.Explain(limit.Share)}"))
             .FirstOrDefault();
     }

@@ -73,8 +73,8 @@ internal sealed class RestartTrial(
     {
         Duration quiet = SteadyRunner.FirstElection(design), crash = quiet + DesignTrial.Warmup;
         Duration window = DesignTrial.FirstWindow(design, tps);
-        ExperimentDefinition steady = SteadyLoad.AtPeak(design, tps, design.Seed, quiet, DesignTrial.Warmup, Outage + recovery + window);
-        var target = new PlanTarget(steady.Workload.PeakRate, [.. serviceLevel.Where(IsOfWindow), CaughtUp(undisturbed)]);
+        ExperimentDefinition steady = SteadyLoad.AtWorst(design, tps, design.Seed, quiet, DesignTrial.Warmup, Outage + recovery + window);
+        var target = new PlanTarget(tps * WorstStretch.Of(design.Workload).Mean, [.. serviceLevel.Where(IsOfWindow), CaughtUp(undisturbed)]);
         return steady with
         {
             Warmup = crash + Outage + recovery,

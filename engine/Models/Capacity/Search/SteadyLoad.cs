@@ -41,10 +41,17 @@ public sealed record SteadyLoad(double Tps, Duration Warmup, Duration Window)
         new SteadyLoad(rate, warmup, window) { Quiet = quiet, Rise = warmup / 2, Drain = Duration.Max(scenario.Drain, DrainMin) }
             .On(scenario with { Seed = seed });
 
-    /// <summary>Like <see cref="At"/>, but a trace gives way to an even load at its <see cref="TracePeak"/>.</summary>
-    internal static ExperimentDefinition AtPeak(
-        ExperimentDefinition scenario, double meanRate, ulong seed, Duration quiet, Duration warmup, Duration window) =>
-        At(TracePeak.Even(scenario), meanRate * TracePeak.Factor(scenario.Workload), seed, quiet, warmup, window);
+    /// <summary>Like <see cref="At"/>, but a trace gives way to its <see cref="WorstStretch"/>. The rate is the mean of the whole
+    /// trace.</summary>
+    internal static ExperimentDefinition AtWorst(
+        ExperimentDefinition scenario, double meanRate, ulong seed, Duration quiet, Duration warmup, Duration window)
+    {
+        var stretch = WorstStretch.Of(scenario.Workload);
+        if (stretch.Period is null)
+            return At(TracePeak.Even(scenario), meanRate * stretch.Mean, seed, quiet, warmup, window);
+        (double[] trace, double scale) = stretch.Repeated(quiet + warmup, quiet + warmup + window);
+        return At(scenario with { Workload = scenario.Workload with { Trace = trace } }, meanRate * scale, seed, quiet, warmup, window);
+    }
 
     /// <summary>Rounds a rate to four significant digits, so that it can be written down and repeated.</summary>
     public static double Rounded(double rate)

@@ -28,8 +28,9 @@ internal sealed class SteadyRunner(IProbeRunner runner, EarlyEnd end = EarlyEnd.
         Duration quiet = FirstElection(scenario);
         for (int attempt = 1; ; attempt++)
         {
+            quiet = Ceiling(quiet + LoadPeriods.Delay(scenario.Workload, quiet + warmup));
             ExperimentDefinition experiment =
-                SteadyLoad.AtPeak(scenario, rate, seed, quiet, warmup, window) with { Thresholds = conditions };
+                SteadyLoad.AtWorst(scenario, rate, seed, quiet, warmup, window) with { Thresholds = conditions };
             RunResult result = await runner.RunAsync(experiment, end, cancellation).ConfigureAwait(false);
             Duration known = result.Leaders.Count == 0 ? Duration.Zero
                 : Duration.FromMilliseconds(result.Leaders[0].StartMs) + LeaderAnnouncementTime(scenario);

@@ -2,8 +2,7 @@ using Aurigraph.Experiment;
 
 namespace Aurigraph.Capacity.Search;
 
-/// <summary>Lets searches judge a trace at its busiest step. A probe lasts seconds, so it would otherwise meet or miss that step by
-/// chance. The peak must be sustained without end, which is on the safe side for a short one.</summary>
+/// <summary>The busiest step of a trace. An order must sustain it without end, which is on the safe side for a short peak.</summary>
 public static class TracePeak
 {
     /// <summary>The rate in the busiest step of the trace, relative to the mean over the load time: at least 1, and 1 without a

@@ -25,7 +25,8 @@ public sealed class HopelessLoad(ExperimentDefinition experiment)
         ArgumentNullException.ThrowIfNull(second);
         // With retries, bursts or other uneven arrivals, the rate does not tell how many transactions the window will hold.
         if (second.Second < experiment.Warmup.Seconds
-            || experiment.Workload is not { Retry: null, Burst: null, Arrival: ArrivalProcess.Poisson or ArrivalProcess.Constant })
+            || experiment.Workload
+                is not { Retry: null, Burst: null, Trace: null, Arrival: ArrivalProcess.Poisson or ArrivalProcess.Constant })
             return false;
         _refused += second.RejectedTps;
         bool isProved = _refused > (1 - SteadyState.FinalShareInsufficient) * _due;

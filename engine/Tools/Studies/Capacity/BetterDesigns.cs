@@ -87,10 +87,10 @@ internal sealed class BetterDesigns(LoadedScenario scenario, CapacitySettings se
     /// <summary>Adds the scenario of a design at the load that can be recommended, and its likely range.</summary>
     private async Task<BestSettings> WrittenAsync(BestSettings best, StepKind? step, CancellationToken cancellation)
     {
-        double planned = scenario.Experiment.Workload.PeakRate, peak = TracePeak.Factor(scenario.Experiment.Workload);
+        double planned = scenario.Experiment.Workload.PeakRate;
         double sustained = planned > 0 ? Math.Min(planned, best.SustainedTps) : best.SustainedTps;
         PlanTarget target = best.Judged is { RecoveringTps: > 0 and double recovering, CaughtUp: { } caughtUp }
-            ? new(recovering * peak, [.. settings.Conditions, caughtUp]) : new(sustained * peak, settings.Conditions);
+            ? new(recovering, [.. settings.Conditions, caughtUp]) : new(sustained, settings.Conditions);
         ScenarioReading written = DesignFile.Read(scenario, best, target, CapacityReport.SuffixOf(step));
         ExperimentDefinition design = written.Experiment ?? throw new CapacityException(scenario.Experiment.Name,
             $"a better design is no valid scenario: {written.Errors[0].Path}: {written.Errors[0].Message}. Keep that key with --fix");

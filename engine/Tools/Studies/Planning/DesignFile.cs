@@ -1,6 +1,7 @@
 using Aurigraph.Capacity.Draws;
 using Aurigraph.Capacity.Hardware;
 using Aurigraph.Capacity.Planning;
+using Aurigraph.Capacity.Search;
 using Aurigraph.Experiment;
 using Aurigraph.Runs;
 using Aurigraph.Scenarios;
@@ -21,6 +22,9 @@ internal static class DesignFile
 
     private static readonly Duration Window = Duration.FromSeconds(60);
 
+    /// <summary>The target of a plan is already the peak of a trace.</summary>
+    private static readonly WorstStretch Even = new([1], Window);
+
     /// <summary>Reads the scenario of a design.</summary>
     /// <param name="scenario">The user's scenario.</param>
     /// <param name="plan">The design.</param>
@@ -31,16 +35,17 @@ internal static class DesignFile
         .. plan.Ranges.Select(r => r.Setting),
         .. Dropped(scenario.Experiment, plan.Experiment), Named(scenario, name),
         $"description=A design for {NumberFormat.Short(plan.Target.Tps)} transactions a second, as projected by the search",
-        .. Load(scenario, plan.Target),
+        .. Load(scenario, plan.Target, Even),
     ]);
 
-    /// <summary>Reads a design that a capacity study advises, at a load that it sustains. The suffix is added to its name.</summary>
+    /// <summary>Reads a design that a capacity study advises, at a load that it sustains. With a trace, that load is the
+    /// mean, and the scenario repeats the worst stretch. The suffix is added to its name.</summary>
     public static ScenarioReading Read(LoadedScenario scenario, BestSettings best, PlanTarget target, string suffix) => Read(scenario,
     [
         .. Nominal(scenario, path => !UnknownCosts.Include(path)), .. KeyRoles.SettingsOf(best.Changes),
         .. Dropped(scenario.Experiment, best.Experiment), Named(scenario, suffix),
         $"description=A design that a capacity study has found, at {NumberFormat.Short(target.Tps)} transactions a second",
-        .. Load(scenario, target),
+        .. Load(scenario, target, WorstStretch.Of(scenario.Experiment.Workload)),
     ]);
 
     /// <summary>The text of a design's scenario for a file at a path. Comments say what was read of its machines.</summary>
@@ -90,17 +95,25 @@ internal static class DesignFile
         return suffix is null ? $"name='{own}'" : $"name='{own[..Math.Min(own.Length, 80)]}-{suffix}'";
     }
 
-    private static string[] Load(LoadedScenario scenario, PlanTarget target)
+    private static IEnumerable<string> Load(LoadedScenario scenario, PlanTarget target, WorstStretch stretch)
     {
+        Workload stated = scenario.Experiment.Workload;
         // Transactions that come before the first leader would form a backlog.
         var quiet = Duration.FromSeconds(Math.Ceiling(3 * scenario.Experiment.Consensus.ElectionTimeoutMax.Seconds));
-        string rate = Invariant($"{target.Tps:0.####}/s");
-        return
-        [
-            $"warmup={quiet + DesignTrial.Warmup}", $"duration={Window}",
-            $"workload.stages=[{{rate: 0/s, for: {quiet}}}, {{rampTo: {rate}, over: 1s}}, {{rate: {rate}, for: rest}}]",
-            $"thresholds=[{string.Join(", ", target.Thresholds(Window).Select(t => $"'{t.Expression}'"))}]",
-        ];
+        Duration warmup = quiet + DesignTrial.Warmup;
+        Duration window = stated.Burst is null && stretch.Period is null ? Window : LoadPeriods.Whole(stated, Window);
+        (double[] trace, double scale) = stretch.Repeated(warmup, warmup + window);
+        if (stated.Trace is not null)
+        {
+            string rates = string.Join(", ", trace.Select(factor => Invariant($"{factor:0.####}")));
+            yield return $"workload.arrival={(stretch.Period is null ? "poisson" : $"{{rates: [{rates}], step: {stretch.Step}}}")}";
+        }
+        string rate = Invariant($"{target.Tps * scale:0.####}/s");
+        IEnumerable<Threshold> thresholds = (target with { Tps = target.Tps * stretch.Mean }).Thresholds(window);
+        yield return $"warmup={warmup}";
+        yield return $"duration={window}";
+        yield return $"workload.stages=[{{rate: 0/s, for: {quiet}}}, {{rampTo: {rate}, over: 1s}}, {{rate: {rate}, for: rest}}]";
+        yield return $"thresholds=[{string.Join(", ", thresholds.Select(t => $"'{t.Expression}'"))}]";
     }
 
     /// <summary>A recommendation is for the choices as the user stated them. Only what nobody knows stays uncertain.</summary>
@@ -112,8 +125,6 @@ internal static class DesignFile
     {
         if (scenario.Faults.Count > 0)
             yield return "faults=[]";
-        if (scenario.Workload.Trace is not null)
-            yield return "workload.arrival=poisson";
         if (scenario.Live.Addresses.Count > 0 && !scenario.Deployment.AllNodes.SequenceEqual(design.Deployment.AllNodes))
             yield return "live.addresses=[]";
     }

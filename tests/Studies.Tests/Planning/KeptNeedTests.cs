@@ -1,0 +1,107 @@
+using Aurigraph.Capacity.Ceilings;
+using Aurigraph.Capacity.Orders;
+using Aurigraph.Capacity.Planning;
+using Aurigraph.Capacity.Search;
+using Aurigraph.Capacity.Study;
+using Aurigraph.Experiment;
+using Aurigraph.Runs;
+using Aurigraph.Scenarios;
+using Aurigraph.Studies.Capacity;
+using Aurigraph.Studies.Planning;
+using Aurigraph.Units;
+using static Aurigraph.Studies.Tests.Planning.GivenNeeds;
+
+namespace Aurigraph.Studies.Tests.Planning;
+
+/// <summary>A search changes the design, and never the need.</summary>
+public sealed class KeptNeedTests
+{
+    private const string Netting = "workload.mix=[{name: payment, share: 99.997%}, {name: netting, share: 0.003%, cpu: 1s}]";
+
+    private static readonly Threshold P99 = new("finality.p99 < 200ms", "finality.p99", "<", 200);
+
+    [Fact]
+    public void Every_key_belongs_to_the_need_or_to_the_design()
+    {
+        IReadOnlyList<string> keys = ScenarioKeyTable.Paths;
+        bool IsGroup(string key) => keys.Any(other => other.StartsWith($"{key}.", StringComparison.Ordinal));
+
+        Assert.DoesNotContain(keys, key => !IsGroup(key) && KeyRoles.Of(key) is null);
+    }
+
+    [Fact]
+    public void A_search_can_change_no_key_of_the_need_but_those_that_the_user_can_release()
+    {
+        LoadedScenario scenario = Load(Plain);
+        IEnumerable<string> searched = DesignKey.AllOf(new Design(scenario.Experiment, scenario.Reading.ContainerGroups))
+            .Select(key => PlanRules.WithoutIndexes(key.Path)).Distinct();
+
+        Assert.Equal(["deployment.containers[].follow", "crypto.verify"], searched.Where(key => KeyRoles.Of(key) != KeyRole.Design));
+        Assert.Throws<InvalidOperationException>(() => DesignFile.Changed(scenario, [new PlanChange("storage.accountSize", "8KB", "16B")]));
+    }
+
+    [Fact]
+    public void An_order_with_balances_in_memory_has_room_for_the_whole_accounts()
+    {
+        LoadedScenario records = Load(Plain, "storage={state: disk, accountSize: 8KB}", "workload.accounts.count=20M");
+
+        Plan order = Cheapest(records, 20_000, OnAws);
+
+        Assert.False(order.Experiment.Storage.IsOnDisk);
+        Assert.All(order.Bill.Lines.Where(line => line.Users.Any(c => c.Role != NodeRole.Slim)), disk => Assert.True(disk.Bytes > 160e9));
+        Assert.Contains(order.GivesUp, loss => loss.Contains("can use only the balance", StringComparison.Ordinal));
+        Assert.Contains(DesignFile.Read(records, order).Warnings, warning => warning.Code == "memory.balances-only");
+    }
+
+    [Theory]
+    [InlineData("3GB", false)]
+    [InlineData("20GB", true)]
+    public void Balances_move_to_memory_only_if_the_disks_hold_the_rest(string disk, bool moves)
+    {
+        LoadedScenario scenario = Load(Plain, "storage={state: disk, accountSize: 8KB, cache: 8MB}", "workload.accounts.count=1M",
+            $"deployment.containers[*].disk.size={disk}");
+        var space = new SettingsSpace(new Design(scenario.Experiment, scenario.Reading.ContainerGroups), [], [], CancellationToken.None);
+
+        Assert.Equal(moves, space.Peaks().Any(peak => peak.Id.Contains("storage.state=memory", StringComparison.Ordinal)));
+    }
+
+    [Fact]
+    public void No_order_promises_a_limit_that_a_rare_kind_rules_out()
+    {
+        var study = new PlanStudy(Load(Plain, Netting), new PlanTarget(1_000, [P99]), OnAws with { IsForOrder = true });
+
+        PlanObstacle obstacle = study.Planner.Find(PlanAim.Recommended, study.HeadroomOfOrder).Obstacle!;
+
+        Assert.Contains("`netting`", obstacle.Formula, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData(300, true)]
+    [InlineData(1_000, false)]
+    public async Task A_probe_counts_a_rare_kind_that_its_window_does_not_hold(double tps, bool isSustained)
+    {
+        ExperimentDefinition scenario = Load(Plain, Netting).Experiment;
+
+        Probe answer = await new LoadProbe(new SimulatedProbes(1, null), [P99]).AskAsync(scenario, tps, 1, CancellationToken.None);
+
+        Assert.Equal(isSustained, answer.IsSustained);
+    }
+
+    [Fact]
+    public void The_wait_behind_a_rare_kind_is_its_time_less_what_the_quantile_allows() =>
+        Assert.Equal(1 - (-Math.Log(0.99) / 0.03), LatencyFloor.Of(Load(Plain, Netting).Experiment, 1_000).Finality(0.99), 3);
+
+    [Fact]
+    public void The_trial_of_a_design_covers_whole_periods_of_its_bursts() => Assert.Equal(Duration.FromSeconds(22),
+        DesignTrial.FirstWindow(Load(Plain, "workload.arrival={burst: {factor: 5, on: 2s, off: 20s}}").Experiment, 1_000));
+
+    [Fact]
+    public void A_gateway_gets_its_reserve_once()
+    {
+        LoadedScenario pay = Load(Plain with { Zones = 3 }, "workload.client.protocol=http", "workload.queries.perTransaction=2");
+
+        Bill bill = Cheapest(pay, 8_000, OnAws with { Survive = LossUnit.Zone }).Bill;
+
+        Assert.Equal([8, 8], bill.Lines.Where(line => line is { Type: not null, Machine.Containers: [] }).Select(line => line.Type!.Threads));
+    }
+}
