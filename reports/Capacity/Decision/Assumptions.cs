@@ -30,11 +30,11 @@ internal static class Assumptions
         [
             .. CoreWords.Of(design), .. Disks(design), $"{NumberFormat.Short(design.Workload.Accounts.Count)} accounts",
             Signatures(design.Crypto.Scheme),
-            .. HasTestClients(design) ? ["clients that cost less than HTTP or gRPC"] : Array.Empty<string>(),
+            .. HasTestClients(design) ? ["cheap test clients"] : Array.Empty<string>(),
         ];
         string guessed = Guessed(scenario.Capacity) is [_, ..] guesses ? $" We guessed {LoadWords.List(guesses)}." : "";
         string cut = view.Study.Cases.Any(row => row is { IsAsDocumented: true, Tps: 0 })
-            ? " The caches in the owners’ documents do not fit into memory, so we cut them." : "";
+            ? " The owners’ caches do not fit, so we cut them." : "";
         return $"They assume {LoadWords.List(assumed)}.{guessed}{cut}";
     }
 
@@ -47,7 +47,9 @@ internal static class Assumptions
         string clients = scenario.Costs is not { Node.IsStated: true, Software: null } ? ""
             : HasTestClients(scenario) ? " Clients use a cheap test protocol; HTTP and gRPC take more CPU time."
             : $" {ClientWords.Of(load)}";
-        return $"Without a change, there are {LoadWords.List(choices)}.{clients}";
+        string reads = scenario.Storage is { Engine: StateEngine.RocksDb, IsOnDisk: true }
+            ? " Balances that are not cached are read directly from the disk, as in RocksDB." : "";
+        return $"Without a change, there are {LoadWords.List(choices)}.{clients}{reads}";
     }
 
     /// <summary>"Ed25519 signatures". The owners' documents know ML-DSA by its earlier name.</summary>
@@ -66,7 +68,7 @@ internal static class Assumptions
         string[] assumed =
         [
             .. Where(HasFastCores, "a fast processor (AMD EPYC)"),
-            .. Where(best => !best.Storage.IsOnDisk, "transactions that use only the balance of an account"),
+            .. Where(best => !best.Storage.IsOnDisk, "transactions that use only balances"),
         ];
         return assumed.Length == 0 ? "" : $"The figures “at best” assume {string.Join(" and ", assumed)}.";
 
@@ -107,9 +109,8 @@ internal static class Assumptions
 
     private static string Topic(UncertainInput input) => input.Path switch
     {
-        SchemeKey => "the signature scheme",
-        "crypto.verify" => "which nodes check signatures",
-        "workload.accounts.count" => "the number of accounts",
+        SchemeKey or "crypto.verify" => "the signatures",
+        "workload.accounts.count" => "the accounts",
         var path => UnknownCosts.IsOfDisk(path) ? "the disks" : $"the {CapacityWords.Input(input)}",
     };
 

@@ -1,6 +1,5 @@
 using Aurigraph.Capacity.Ceilings;
 using Aurigraph.Capacity.Study;
-using Aurigraph.Experiment;
 using Aurigraph.Measurement;
 using Aurigraph.Reports.Capacity.Wording;
 using Aurigraph.Reports.Text;
@@ -31,17 +30,11 @@ internal static class LimitCause
         if (scenario.Experiment.Workload.QueriesPerTransaction > 0 && first.Resource == Resources.AdmissionCpu)
             named += " That includes the time for answering queries.";
         if (first.Resource is Resources.DiskBandwidth or Resources.StreamDisk)
-            return OfDisk(scenario.Experiment, ResourcePlace.Parse(first.Where).Id, named);
+            return $"{named} {DiskCause.Of(scenario.Experiment, ResourcePlace.Parse(first.Where).Id)}".TrimEnd();
         return scenario.Gains is [var most, ..] && most.Gain > 0
             ? $"{named} If that limit is raised by {NumberFormat.Percent(most.Factor - 1)}, " +
                 $"throughput rises by {NumberFormat.Percent(most.Gain)}."
             : named;
-    }
-
-    private static string OfDisk(ExperimentDefinition experiment, string owner, string named)
-    {
-        bool readsDirectly = experiment.Storage.Engine == StateEngine.RocksDb && DiskCause.Reader(experiment, owner) is not null;
-        return $"{named} {DiskCause.Of(experiment, owner)}".TrimEnd() + (readsDirectly ? " This assumes direct reads, as in RocksDB." : "");
     }
 
     private static string Above(KneeLimit limit) => limit.EndedBy.Length > 0 ? $" At a slightly higher load, {Closed(limit.EndedBy)}" : "";

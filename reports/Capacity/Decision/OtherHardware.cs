@@ -32,7 +32,7 @@ internal static class OtherHardware
             { First.Obstacle: { } obstacle } => $"No hardware was found for {need}: {obstacle.Formula}.",
             _ => $"No hardware was found for {need}.",
         };
-        return hasOtherCores ? $"{finding} That assumes the faster cores of the reference cost table (AMD EPYC)." : finding;
+        return hasOtherCores ? $"{finding} That assumes faster cores (AMD EPYC)." : finding;
     }
 
     /// <summary>What the disks of the archives cost in a month for each day that they keep; 0 if they have no price.</summary>

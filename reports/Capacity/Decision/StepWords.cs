@@ -12,14 +12,8 @@ internal static class StepWords
     public static string FileOf(StepToTarget step) => $"{step.Design.Experiment.Name}-{CapacityReport.SuffixOf(step.Kind)}.yaml";
 
     /// <summary>What to do, as an imperative clause.</summary>
-    public static string Action(StepToTarget step) => step.Kind switch
-    {
-        StepKind.Division => "divide the same cores and memory differently",
-        StepKind.Disks => "buy NVMe disks",
-        StepKind.Network => "buy faster network cards",
-        StepKind.Cores => "buy twice the cores",
-        _ => "buy twice the memory",
-    };
+    public static string Action(StepToTarget step) =>
+        step.Kind == StepKind.Division ? "divide the same cores and memory differently" : $"buy {Thing(step)}";
 
     /// <summary>The action with the load that it gives.</summary>
     public static string Sentence(StepToTarget step) => $"{CapacityWords.Capital(Action(step))}: {Load(step)}.";
@@ -27,8 +21,8 @@ internal static class StepWords
     /// <summary>All steps of a study in one sentence; empty if it has none.</summary>
     public static string Summary(StudyView view)
     {
-        string[] steps = [.. view.Study.Steps.Select((step, index) => $"{Load(step)} if you {(index > 0 ? "then " : "")}{Action(step)}")];
-        return steps.Length == 0 ? "" : $"{view.Subject!.Label} sustains {string.Join(", and ", steps)}.";
+        string[] steps = [.. view.Study.Steps.Select((step, index) => $"{Load(step)} with {Thing(step)}{(index > 0 ? " too" : "")}")];
+        return steps.Length == 0 ? "" : $"You get {string.Join(", and ", steps)}.";
     }
 
     /// <summary>Whether the best settings or a step make the planned load of the subject safe.</summary>
@@ -45,6 +39,15 @@ internal static class StepWords
         select $"{Counted.Of(same.Count(), $"{CapacityWords.Role(same.Key.Role)} container")} with "
             + $"{NumberFormat.Number(same.Key.Cores)} {(same.Key.Cores == 1 ? "core" : "cores")} and "
             + NumberFormat.Bytes(same.Key.Memory.Bytes));
+
+    private static string Thing(StepToTarget step) => step.Kind switch
+    {
+        StepKind.Division => "the cores divided differently",
+        StepKind.Disks => "NVMe disks",
+        StepKind.Network => "faster network cards",
+        StepKind.Cores => "twice the cores",
+        _ => "twice the memory",
+    };
 
     private static string Load(StepToTarget step) => $"{NumberFormat.Count(step.Design.SustainedTps)} TPS";
 }

@@ -26,9 +26,8 @@ internal static class DecisionTables
             Size(DailyWrites.Of(s)?.Archive), Best(s),
         })])
     {
-        Note = "TPS are transactions per second. All columns but the last are for the settings of the scenario file. On the assumed "
-            + "hardware, nine in ten measurements should lie within the model’s error. Finality p95 is the time within which 95 % of "
-            + "the transactions are final, at 70 % of the TPS as written.",
+        Note = "TPS are transactions per second. Only the last column is for the best settings. Nine in ten measurements should lie "
+            + "within the model’s error. Finality p95 is the 95th percentile, at 70 % of the TPS as written.",
     };
 
     /// <summary>The columns of <see cref="Overview"/> that fit a terminal of 80 characters.</summary>

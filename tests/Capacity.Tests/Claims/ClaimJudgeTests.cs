@@ -78,7 +78,7 @@ public sealed class ClaimJudgeTests
     [InlineData("option-b-p95", "option-b", ClaimOutcome.NotReached, "200 ms", "67 ms")]
     [InlineData("option-b-in-flight", "option-b", ClaimOutcome.NotReachable, "1.0M TPS", "≤ 417K TPS")]
     [InlineData("option-b-batch", "option-b", ClaimOutcome.NotReachable, "100K", "≤ 10K")]
-    [InlineData("option-b-node-memory", "option-b", ClaimOutcome.ContradictsItself, "19 MB", "76.8 MB")]
+    [InlineData("option-b-node-memory", "option-b", ClaimOutcome.ContradictsItself, "19 MB", "60 MB")]
     [InlineData("option-b-cores", "option-b", ClaimOutcome.ContradictsItself, "142 cores", "128 cores")]
     [InlineData("option-a-nodes", "option-a", ClaimOutcome.ContradictsItself, "40 nodes", "36 nodes")]
     [InlineData("option-b-memory", "option-b", ClaimOutcome.Met, "4,300 MB", "4,352 MB")]

@@ -79,7 +79,7 @@ public sealed class DocumentedDefaultTests : IDisposable
         "deployment.hosts[].nic", "deployment.hosts[].disk", "deployment.hosts[].disk.bandwidth", "deployment.hosts[].disk.syncLatency",
         "deployment.hosts[].disk.readIops", "deployment.hosts[].disk.readLatency", "deployment.hosts[].disk.queueDepth",
         "costs.diskReadBandwidth", "costs.stateBytesPerTransaction", "workload.retry.timeout", "faults[].until",
-        "faults[](crash).restartAfter", "faults[](link).latency", "faults[](link).loss", "faults[](link).bandwidth",
+        "faults[](crash).restartAfter", "faults[](link).latency", "faults[](link).loss", "faults[](link).bandwidth", "storage.readAhead",
     ];
 
     private readonly ScenarioFolder _folder = new();

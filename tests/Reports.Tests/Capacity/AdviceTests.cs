@@ -68,7 +68,7 @@ public sealed class AdviceTests
 
         var screen = FirstScreen.Of(StudyView.Of(study, CapacityReportOptions.Default));
 
-        Assert.Contains("documents do not fit into memory", screen.Caveat, StringComparison.Ordinal);
+        Assert.Contains("caches do not fit", screen.Caveat, StringComparison.Ordinal);
         Assert.EndsWith("ML-DSA-87 (Dilithium) signatures, it sustains at most 19,000.", screen.Remedy, StringComparison.Ordinal);
     }
 

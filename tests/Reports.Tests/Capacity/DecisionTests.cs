@@ -26,9 +26,9 @@ public sealed class DecisionTests
         CapacityReport.Of(Tuned).Verdict);
 
     [Theory]
-    [InlineData("a fast processor (AMD EPYC) and transactions that use only the balance of an account", "storage.state=memory", "costs=unknown-disk")]
+    [InlineData("a fast processor (AMD EPYC) and transactions that use only balances", "storage.state=memory", "costs=unknown-disk")]
     [InlineData("a fast processor (AMD EPYC)", "costs=reference-0.3.0")]
-    [InlineData("transactions that use only the balance of an account", "storage.state=memory", "costs.machine=mine")]
+    [InlineData("transactions that use only balances", "storage.state=memory", "costs.machine=mine")]
     [InlineData(null, "costs=reference", "machine.coreSpeed=0.5")]
     [InlineData(null, "costs=skylake-2ghz")]
     public void The_caveat_says_what_the_figures_at_best_assume_where_that_is_true(string? assumed, params string[] changes)
@@ -100,7 +100,7 @@ public sealed class DecisionTests
     }
 
     [Theory]
-    [InlineData(20_000, 90_000, "Even at the high end")]
+    [InlineData(20_000, 90_000, "too small to change the verdict")]
     [InlineData(20_000, 2_000_000, "measure before you decide")]
     public void The_caveat_says_whether_the_error_could_change_the_verdict(double low, double high, string said)
     {

@@ -91,7 +91,7 @@ public sealed class DrawnAdviceTests(ITestOutputHelper output)
             return Invariant($"{RunJudgement.Finding(run)}, {final:P1} final, {run.Thresholds[0].Expression} is {run.Thresholds[0].Actual:0}");
         // A store that cannot keep up with merging still commits for minutes.
         SteadinessSeries series = run.Steadiness!;
-        FillTrend? filling = FillTrend.First(series.Fills, series.SamplesBefore(plain.Experiment.Warmup), series.StepSeconds);
+        var filling = FillTrend.First(series.Fills, series.SamplesBefore(plain.Experiment.Warmup), series.StepSeconds);
         return filling is { IsDoubtful: false } ? $"{filling.Series.Quantity} keeps growing" : null;
     }
 

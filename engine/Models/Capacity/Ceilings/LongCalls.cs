@@ -11,6 +11,11 @@ namespace Aurigraph.Capacity.Ceilings;
 /// rate.</param>
 internal sealed record LongCalls(IReadOnlyList<TransactionKind> Kinds, double Tps)
 {
+    /// <summary>The number of calls in a window then varies by about a fifth.</summary>
+    private const double SeenMin = 30;
+
+    private const double WindowSecondsMax = 300;
+
     public static LongCalls None { get; } = new([], 0);
 
     public static LongCalls Of(ExperimentDefinition experiment, double tps) =>
@@ -32,7 +37,21 @@ internal sealed record LongCalls(IReadOnlyList<TransactionKind> Kinds, double Tp
         return wait;
     }
 
-    /// <summary>That wait and its cause as a clause. There is at least one kind.</summary>
+    /// <summary>Seconds that a run needs to show whether the calls break a limit; 0 if the bound says that they do, or that they come
+    /// nowhere near it. They may delay transactions for longer than the bound says, for example by sharing a core.</summary>
+    /// <param name="share">The quantile, 0 to 1.</param>
+    /// <param name="limit">Its limit in seconds.</param>
+    /// <param name="meanTps">The mean rate of the run, transactions per second.</param>
+    public double SecondsToSee(double share, double limit, double meanTps)
+    {
+        // A guess: the bound is wrong by less than twice the rate, and less than half of the limit.
+        if (Wait(share) > limit || (this with { Tps = 2 * Tps }).Wait(share) < limit / 2)
+            return 0;
+        double longShare = Kinds.Where(kind => kind.CpuNs / 1e9 >= limit / 2).Sum(kind => kind.Share);
+        return Math.Min(WindowSecondsMax, Math.Ceiling(SeenMin / (meanTps * longShare)));
+    }
+
+    /// <summary>The wait and its cause as a clause. There is at least one kind.</summary>
     public string Explain(double share)
     {
         TransactionKind longest = Kinds.Where(kind => kind.Share > 0).MaxBy(kind => kind.CpuNs)!;

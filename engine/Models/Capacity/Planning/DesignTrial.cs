@@ -75,7 +75,8 @@ public sealed record DesignTrial(
         var steady = new SteadyRunner(runner, EarlyEnd.Hopeless);
         Task<SteadyRun> Run(Duration warmup, Duration window) =>
             steady.RunAsync(design, target.Tps, design.Seed, warmup, window, target.Thresholds(window), cancellation);
-        Duration first = FirstWindow(design, target.Tps);
+        Duration forCalls = LoadPeriods.Whole(design.Workload, target.WindowForLongCalls(design));
+        var first = Duration.Max(FirstWindow(design, target.Tps), forCalls);
         SteadyRun run = await Run(Warmup, first).ConfigureAwait(false);
         if (SteadyState.Judge(run.Experiment, run.Result, Slack) is { IsDoubtful: true } or { Outcome: SteadyOutcome.Unsettled }
             || MayFailByChance(run.Experiment, run.Result))

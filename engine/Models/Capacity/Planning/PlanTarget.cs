@@ -1,3 +1,4 @@
+using Aurigraph.Capacity.Ceilings;
 using Aurigraph.Experiment;
 using Aurigraph.Measurement;
 using Aurigraph.Units;
@@ -20,6 +21,13 @@ public sealed record PlanTarget(double Tps, IReadOnlyList<Threshold> Conditions)
         double least = Math.Max(0, Math.Floor((Tps * LoadShares.CarriedByPlan) - (3 * Math.Sqrt(Tps / window.Seconds))));
         var carried = new Threshold(FormattableString.Invariant($"{RateMetric} >= {least:0}"), RateMetric, ">=", least);
         return [.. Conditions.Prepend(carried).Prepend(new Threshold("lost == 0", "lost", "==", 0)).DistinctBy(t => t.Expression)];
+    }
+
+    /// <summary>The window that shows whether the rare and long calls of a design break a limit; zero if that needs none.</summary>
+    internal Duration WindowForLongCalls(ExperimentDefinition design)
+    {
+        var calls = LongCalls.Of(design, Tps);
+        return Duration.FromSeconds(FinalityLimits.Select(l => calls.SecondsToSee(l.Share, l.Seconds, Tps)).DefaultIfEmpty().Max());
     }
 
     /// <summary>Upper limits of finality: quantile, limit in seconds, and the condition as text. The mean counts as the median.</summary>

@@ -40,7 +40,7 @@ public sealed record LoadProbe(IProbeRunner Runner, IReadOnlyList<Threshold> Ser
 
     private Duration? Warmup { get; init; }
 
-    /// <summary>Whether the load is so low that a window needs neither a whole checkpoint nor a second period.</summary>
+    /// <summary>Whether the load is so low that a window need not wait for a checkpoint, a second period or a rare call.</summary>
     private bool IsGlance { get; init; }
 
     private Duration WindowMin { get; init; } = UsualWindowMin;
@@ -90,19 +90,13 @@ public sealed record LoadProbe(IProbeRunner Runner, IReadOnlyList<Threshold> Ser
     /// <param name="cancellation">Cancels the run.</param>
     public async Task<Probe> AskAsync(ExperimentDefinition scenario, double rate, ulong seed, CancellationToken cancellation)
     {
-        var window = Duration.Max(WindowMin, Duration.Min(ShortWindowMax, Duration.FromSeconds(TransactionsMin / rate)));
-        if (!IsGlance && scenario.Storage is { WritesWholeCheckpoints: true, CheckpointInterval: { } interval })
-            window = Duration.Max(window, Duration.Min(ShortWindowMax, interval));
-        double slack = Slack;
-        if (LoadPeriods.Of(scenario.Workload) is { } period)
-        {
-            // Finality never settles under such a load. A second period shows whether the first has left a backlog.
-            slack = Math.Max(slack, Planning.DesignTrial.Slack);
-            window = IsGlance || period > RepeatedPeriodMax ? window : Duration.Max(window, period * 2L);
-        }
+        Duration window = FirstWindow(scenario, rate);
+        // Finality never settles under a load that rises and falls, or behind long calls.
+        bool isUneven = LoadPeriods.Of(scenario.Workload) is not null || WindowForLongCalls(scenario, rate) > Duration.Zero;
+        double slack = isUneven ? Math.Max(Slack, Planning.DesignTrial.Slack) : Slack;
         var settles = Duration.Max(LongWindowMin, Duration.Min(LongWindowMax, Duration.FromSeconds(TransactionsMax / rate)));
         Duration longest = WindowMax is { } stated ? Duration.Max(stated, window)
-            : Duration.Max(Duration.Max(settles, window * 4L), scenario.Duration);
+            : Duration.Max(Duration.Max(settles, window > ShortWindowMax ? window : window * 4L), scenario.Duration);
         Duration warmup = Warmup ?? Duration.Max(scenario.Warmup, WarmupMin);
         var steady = new SteadyRunner(Runner, StopsEarly ? EarlyEnd.Hopeless : EarlyEnd.Never);
         for (int atLongest = 0; ;)
@@ -124,6 +118,22 @@ public sealed record LoadProbe(IProbeRunner Runner, IReadOnlyList<Threshold> Ser
             window = Duration.Min(longest, window * WideningFactor);
         }
     }
+
+    private Duration FirstWindow(ExperimentDefinition scenario, double rate)
+    {
+        var window = Duration.Max(WindowMin, Duration.Min(ShortWindowMax, Duration.FromSeconds(TransactionsMin / rate)));
+        if (IsGlance)
+            return window;
+        if (scenario.Storage is { WritesWholeCheckpoints: true, CheckpointInterval: { } interval })
+            window = Duration.Max(window, Duration.Min(ShortWindowMax, interval));
+        // A second period shows whether the first has left a backlog.
+        if (LoadPeriods.Of(scenario.Workload) is { } period && period <= RepeatedPeriodMax)
+            window = Duration.Max(window, period * 2L);
+        return Duration.Max(window, WindowForLongCalls(scenario, rate));
+    }
+
+    private Duration WindowForLongCalls(ExperimentDefinition scenario, double rate) =>
+        new Planning.PlanTarget(rate, ServiceLevel).WindowForLongCalls(scenario);
 
     /// <summary>A window may hold none of the rare calls that break a limit on finality in the long run. A transaction that waits for one
     /// also takes the usual time.</summary>

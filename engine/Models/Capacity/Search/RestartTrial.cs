@@ -74,7 +74,8 @@ internal sealed class RestartTrial(
         Duration quiet = SteadyRunner.FirstElection(design), crash = quiet + DesignTrial.Warmup;
         Duration window = DesignTrial.FirstWindow(design, tps);
         ExperimentDefinition steady = SteadyLoad.AtWorst(design, tps, design.Seed, quiet, DesignTrial.Warmup, Outage + recovery + window);
-        var target = new PlanTarget(tps * WorstStretch.Of(design.Workload).Mean, [.. serviceLevel.Where(IsOfWindow), CaughtUp(undisturbed)]);
+        double offered = tps * WorstStretch.Of(design.Workload).Mean;
+        var target = new PlanTarget(offered, [.. serviceLevel.Where(IsOfWindow), CaughtUp(undisturbed)]);
         return steady with
         {
             Warmup = crash + Outage + recovery,

@@ -25,7 +25,7 @@ public sealed class KpiJudgeTests
     public void An_event_too_rare_for_the_window_is_not_judged()
     {
         ClaimVerdict verdict = Judge("elections.perHour", 1, ClaimComparison.Below, At60K);
-        Assert.Equal((ClaimOutcome.NotJudged, "a window of 30 s is too short to decide: 0 per hour to 360 per hour"),
+        Assert.Equal((ClaimOutcome.NotJudged, "the simulation is too short to decide: 0 per hour to 360 per hour"),
             (verdict.Verdict, verdict.Why));
     }
 

@@ -9,12 +9,15 @@ public sealed class MemoryJudgeTests
     {
         ClaimVerdict verdict = Judge("memory.node.validator", 19e6, Study.Projected("option-b", 60e3));
         Assert.Equal(ClaimOutcome.ContradictsItself, verdict.Verdict);
-        Assert.Equal("384 MB / 5 nodes = 76.8 MB; 19 MB is the 384 MB of one container divided by all 20 nodes", verdict.Why);
+        Assert.Equal("384 MB / 5 nodes = 76.8 MB; 19 MB is the 384 MB of one container divided by all 20 nodes; "
+            + "a node uses 60 MB at 70 % of the knee", verdict.Why);
+        Assert.Equal(60e6, verdict.Projected);
     }
 
     [Fact]
     public void A_figure_without_a_source_is_compared_only_with_the_share_per_node() =>
-        Assert.Equal("384 MB / 5 nodes = 76.8 MB", Judge("memory.node.validator", 50e6, Study.Unprojected("option-b")).Why);
+        Assert.Matches("^384 MB / 5 nodes = 76.8 MB; a node uses [0-9.]+ MB before the first transaction$",
+            Judge("memory.node.validator", 50e6, Study.Unprojected("option-b")).Why);
 
     [Fact]
     public void The_share_per_node_is_met_while_a_node_uses_less()
@@ -34,7 +37,8 @@ public sealed class MemoryJudgeTests
 
     [Fact]
     public void Unequal_containers_are_averaged() =>
-        Assert.Equal("1,536 MB / 15 nodes = 102 MB", Judge("memory.node.slim", 10e6, Study.Unprojected("option-b")).Why);
+        Assert.Matches("^1,536 MB / 15 nodes = 102 MB; a node uses [0-9.]+ MB before the first transaction$",
+            Judge("memory.node.slim", 10e6, Study.Unprojected("option-b")).Why);
 
     [Fact]
     public void The_memory_budget_of_the_guide_adds_up_and_that_of_the_container_file_does_not()
