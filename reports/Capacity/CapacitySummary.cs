@@ -28,7 +28,9 @@ internal static class CapacitySummary
             .Select(s => new Fact("horizon", $"{s.Label} {s.Capacity.Horizon?.Sentence ?? "sustains no load"}")));
         if (view.Study.ServiceLevelReason.Length > 0)
             yield return Said(new Fact("service level", ServiceLevel.Explained(view.Study)));
-        yield return Said(new("caveat", screen.Caveat), new("hardware", screen.Hardware));
+        string steps = view.Study.Steps.Count == 0 ? ""
+            : $" See {LoadWords.List([.. view.Study.Steps.Select(step => Path.Combine(folder, StepWords.FileOf(step)))])}.";
+        yield return Said(new("caveat", screen.Caveat), new("hardware", screen.Hardware + steps));
         foreach (Block detail in view.Options.HasDetails ? Details(view) : [])
             yield return detail;
         yield return Said(new Fact("report", view.Options.PagePath));

@@ -10,6 +10,7 @@ internal static class ObstacleWords
     public static string Cause(PlanObstacle obstacle) => obstacle.Resource switch
     {
         "tolerance" => obstacle.Formula,
+        _ when obstacle.IsOfCalls => $"long transactions break the limit on finality ({obstacle.Formula})",
         PlanObstacle.Machines => $"no machine of the list is large enough: a machine for {obstacle.Formula}",
         _ => $"{Plain(obstacle.Resource)} ({obstacle.Formula})",
     };

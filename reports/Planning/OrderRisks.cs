@@ -18,6 +18,11 @@ internal static class OrderRisks
         (IReadOnlyList<BillLine> lines, Deployment deployment) = (design.Bill.Lines, design.Experiment.Deployment);
         if (lines.Any(line => line is { Disk.IsErasedByStop: true, Users.Count: > 0 }))
             yield return "Stopping the machines loses the data, because a stop erases their local disks.";
+        if (design.Experiment.Storage is { IsOnDisk: false, AccountSize: > StorageSettings.UsualAccountSize and double size })
+        {
+            yield return $"Transactions can use only the balance of an account. To use all its {NumberFormat.Bytes(size)}, "
+                + "set storage.state to disk and pass --fix storage.state.";
+        }
         BillLine[] unstated = [.. lines.Where(line => line is { Users.Count: > 0, Machine.Host: { Disk: not { Size: not null } } })];
         if (unstated.MaxBy(line => line.Bytes) is { } fullest)
         {

@@ -13,6 +13,7 @@ internal static class CoreWords
         (double speed, double ofSignatures, _) = scenario.Machine;
         string scaled = (speed, ofSignatures) is (1, 1) ? ""
             : FormattableString.Invariant($" at {speed:0.##} times their speed ({ofSignatures:0.##} for signatures)");
-        return [$"the cores of the cost table {scenario.Costs.Name}{scaled}"];
+        string table = scenario.Costs.Name == "inline" ? "the scenario’s cost table" : $"the cost table {scenario.Costs.Name}";
+        return [$"the cores of {table}{scaled}"];
     }
 }

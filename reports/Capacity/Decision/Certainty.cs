@@ -39,7 +39,7 @@ internal static class Certainty
     {
         if (scenario is not { Likely: { } likely, Need: > 0 and double need })
             return "";
-        return likely.High < need || likely.Low >= need ? "Errors are too small to change the verdict."
+        return likely.High < need || likely.Low >= need ? "No likely error changes the verdict as written."
             : $"The real limit of {scenario.Label} may be {LoadWords.Range(likely.Low, likely.High)}, so measure before you decide.";
     }
 }

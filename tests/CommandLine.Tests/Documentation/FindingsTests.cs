@@ -20,7 +20,8 @@ public sealed class FindingsTests
         string study = Environment.GetEnvironmentVariable("AURIGRAPH_FINDINGS") ?? folder["study"];
         (await folder.RunAsync("capacity", "baseline", "option-a", "option-b", "option-c", "--no-history", "--out", study)).Exits(3);
         string[] report = await File.ReadAllLinesAsync(Path.Combine(study, "report.md"));
-        string price = Sentence(report, Hardware).Replace(" [See the plan.](plan.html)", "", StringComparison.Ordinal);
+        string further = Sentence(report, Hardware).Replace(" [See the plan.](plan.html)", "", StringComparison.Ordinal);
+        string price = further[further.IndexOf("1,000,000 TPS need", StringComparison.Ordinal)..];
 
         var readme = new ReferencePage("README.md");
         readme.HasPart("options", Columns(Table(report, "# "), ReadmeColumns));

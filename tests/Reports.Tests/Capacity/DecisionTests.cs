@@ -100,7 +100,7 @@ public sealed class DecisionTests
     }
 
     [Theory]
-    [InlineData(20_000, 90_000, "too small to change the verdict")]
+    [InlineData(20_000, 90_000, "No likely error changes")]
     [InlineData(20_000, 2_000_000, "measure before you decide")]
     public void The_caveat_says_whether_the_error_could_change_the_verdict(double low, double high, string said)
     {

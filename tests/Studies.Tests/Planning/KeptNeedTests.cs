@@ -4,6 +4,7 @@ using Aurigraph.Capacity.Planning;
 using Aurigraph.Capacity.Search;
 using Aurigraph.Capacity.Study;
 using Aurigraph.Experiment;
+using Aurigraph.Reports.Planning;
 using Aurigraph.Runs;
 using Aurigraph.Scenarios;
 using Aurigraph.Studies.Capacity;
@@ -94,6 +95,16 @@ public sealed class KeptNeedTests
     [Fact]
     public void The_trial_of_a_design_covers_whole_periods_of_its_bursts() => Assert.Equal(Duration.FromSeconds(22),
         DesignTrial.FirstWindow(Load(Plain, "workload.arrival={burst: {factor: 5, on: 2s, off: 20s}}").Experiment, 1_000));
+
+    [Fact]
+    public void An_order_with_a_huge_archive_says_why_it_is_on_flash_what_it_costs_at_first_and_how_long_it_takes_to_refill()
+    {
+        Plan order = Cheapest(Load(Plain with { Retention = Duration.FromSeconds(7 * 365 * 86_400) }, "crypto.scheme=ml-dsa-87"), 500, OnAws);
+
+        Assert.Matches(@"^Hard disks \(st1\) cost 56 % .* can attach only", ArchiveWords.WhyNotSpinning(order.Bill, OnAws));
+        Assert.Matches(@"first month costs about [12],\d{3} USD", ArchiveWords.FirstMonth(order));
+        Assert.Contains(OrderRisks.Of(order, OnAws), risk => risk.StartsWith("Copying a full archive of 54", StringComparison.Ordinal));
+    }
 
     [Fact]
     public void A_gateway_gets_its_reserve_once()

@@ -41,9 +41,10 @@ internal static class Obstacles
         {
             if (floor.Finality(share) * stretch <= seconds)
                 continue;
-            string formula = floor.Calls.Wait(share) >= floor.Finality(share) ? $"{expression}: {floor.Calls.Explain(share)}"
+            bool isOfCalls = floor.Calls.Wait(share) >= floor.Finality(share);
+            string formula = isOfCalls ? $"{expression}: {floor.Calls.Explain(share)}"
                 : $"{expression}: {Explain(floor, share)} = {Figures.Time(floor.Finality(share))} without queueing";
-            return new PlanObstacle("finality", "finality", 0, formula) { Slower = Slower(target, floor.Finality(share)) };
+            return new PlanObstacle("finality", "finality", 0, formula) { Slower = Slower(target, floor.Finality(share)), IsOfCalls = isOfCalls };
         }
         return null;
     }

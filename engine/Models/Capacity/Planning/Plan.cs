@@ -141,6 +141,9 @@ public sealed record PlanObstacle(string Law, string Resource, double Limit, str
     /// <summary>The argument of <c>--set</c> that states that condition; null if there is none that real nodes honour.</summary>
     public string? Setting { get; init; }
 
+    /// <summary>Whether long calls break the limit on finality, and not the network and the disks.</summary>
+    public bool IsOfCalls { get; init; }
+
     /// <summary>The target with a limit on finality that leaves room above its lower bound; null unless finality rules it out.</summary>
     public PlanTarget? Slower { get; init; }
 }
