@@ -63,11 +63,14 @@ internal sealed class StorageCauses(Evidence run)
         int writers = Writers(container);
         string who = writers == 1 ? "a node writes a checkpoint" : $"{NumberFormat.WordInside(writers)} nodes each write a checkpoint";
         string size = NumberFormat.Bytes(WholeCheckpoint.Of(run.Experiment, container)?.Bytes ?? 0);
+        Duration longer = interval * SlowerCheckpoints;
+        // A run without any checkpoint would make the remedy look better than it is. A trace may not cover a longer one.
+        bool lengthens = run.Experiment is { Workload.Trace: null, Faults: [] } && run.Experiment.Duration < longer;
         return Evidence.Found(CauseKinds.Checkpoints,
             $"{finding} Every {NumberFormat.Span(interval.Seconds)}, {who} of {size} to that disk.",
             "Write checkpoints less often. That makes the pauses rarer, and a restart slower. Only a faster disk makes them shorter. "
                 + "A run that is shorter than the new interval shows none of them.",
-            $"storage.checkpointInterval={interval * SlowerCheckpoints}");
+            [$"storage.checkpointInterval={longer}", .. lengthens ? [$"duration={longer}"] : Array.Empty<string>()]);
     }
 
     /// <summary>For nodes that could not apply entries, because their state store had no room in its write buffers.</summary>

@@ -90,7 +90,8 @@ internal static class Assumptions
         DiskModel[] disks = [.. placed.Containers.Select(c => DiskModel.Of(design.Costs, c.Volume ?? placed.HostOf(c)?.Disk)).Distinct()];
         return disks is not [{ Writes.IsUnlimited: false } disk] ? []
             : [NamedDisk.All.FirstOrDefault(named => named.Resembles(disk))?.Words
-                ?? $"disks of {NumberFormat.ByteRate(disk.Writes.BytesPerSecond)}"];
+                ?? $"disks of {NumberFormat.ByteRate(disk.Writes.BytesPerSecond)}"
+                    + (double.IsFinite(disk.ReadIops) ? $" with {NumberFormat.Count(disk.ReadIops)} reads a second" : "")];
     }
 
     /// <summary>The guessed inputs that explain much of the variance. Disks and signatures always count, because one of them limits

@@ -13,7 +13,7 @@ internal static class Certainty
     public static string Of(StudyView view, ScenarioView scenario)
     {
         string software = view.Caveats.IsOfOtherSoftware ? "These figures are predictions."
-            : "These figures are predictions for our own node, not measurements of other software.";
+            : "These figures are predictions for this tool’s node, not measurements of other software.";
         string[] sentences = [software, Assumptions.Deciding(view, scenario), Peak(scenario.Capacity.Experiment.Workload),
             Error(scenario.Capacity), Margin(scenario), Assumptions.AtBest(view)];
         return string.Join(' ', sentences.Where(sentence => sentence.Length > 0));
@@ -31,7 +31,7 @@ internal static class Certainty
         if (scenario.Ledger.Outside(scenario.Experiment, StudyView.Sustained(scenario)) is not null)
             return "Their error comes from small networks, and no network like this one has been measured.";
         bool isLarge = scenario.Ledger.Range?.IsFarAbove(scenario.Experiment.Deployment.AllNodes.Count()) ?? false;
-        return isLarge ? "This many nodes were measured only in slow motion." : "";
+        return isLarge ? "Real networks this large were tested only in slow motion." : "";
     }
 
     /// <summary>Whether the error, or what is unknown about the hardware, could change the verdict.</summary>

@@ -42,7 +42,8 @@ internal static class OtherHardware
         return Math.Round(design.Bill.ArchivePrice * SecondsPerDay / kept.Seconds, 2);
     }
 
-    private static string Purchase(Plan design)
+    /// <summary>The machines of a design and their price, with that of the archives for each day that they keep.</summary>
+    public static string Purchase(Plan design)
     {
         Bill bill = design.Bill;
         int machines = bill.Lines.Count(line => line is { Kind: BillKind.Machine, Price: not null });

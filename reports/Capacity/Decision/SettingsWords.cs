@@ -31,9 +31,8 @@ internal static class SettingsWords
     {
         (int before, int after) = (Count(scenario.Capacity.Experiment, NodeRole.Validator), Count(best.Experiment, NodeRole.Validator));
         int containers = Tolerance.OfQuorum(best.Experiment, LossUnit.Container);
-        string survives = containers == 0 ? "" : ", which survive the loss of "
-            + $"{NumberFormat.WordInside(containers)} {(containers == 1 ? "container" : "containers")}";
-        return after >= before ? "" : $"That leaves {after} of {before} validators{survives}.";
+        string spare = containers == 0 ? "" : $", and {NumberFormat.WordInside(containers)} of their containers may fail";
+        return after >= before ? "" : $"Only {after} of {before} validators remain{spare}.";
     }
 
     /// <summary>Everything that the settings give up, as sentences.</summary>

@@ -16,13 +16,19 @@ internal static class StepWords
         step.Kind == StepKind.Division ? "divide the same cores and memory differently" : $"buy {Thing(step)}";
 
     /// <summary>The action with the load that it gives.</summary>
-    public static string Sentence(StepToTarget step) => $"{CapacityWords.Capital(Action(step))}: {Load(step)}.";
+    public static string Sentence(StepToTarget step) =>
+        $"{CapacityWords.Capital(Action(step))}: {NumberFormat.Count(step.Design.SustainedTps)} TPS.";
 
-    /// <summary>All steps of a study in one sentence; empty if it has none.</summary>
+    /// <summary>The steps of a study in one sentence, each with the load that also recovers from a restart; empty if there are
+    /// none.</summary>
     public static string Summary(StudyView view)
     {
-        string[] steps = [.. view.Study.Steps.Select((step, index) => $"{Load(step)} with {Thing(step)}{(index > 0 ? " too" : "")}")];
-        return steps.Length == 0 ? "" : $"You get {string.Join(", and ", steps)}.";
+        string[] steps =
+        [
+            .. view.Study.Steps.Index().Where(step => step.Item.Design.RecommendedTps > 0).Select(step =>
+                $"{NumberFormat.Count(step.Item.Design.RecommendedTps)} TPS with {Thing(step.Item)}{(step.Index > 0 ? " too" : "")}"),
+        ];
+        return steps.Length == 0 ? "" : $"You can run {string.Join(", and ", steps)}.";
     }
 
     /// <summary>Whether the best settings or a step make the planned load of the subject safe.</summary>
@@ -48,6 +54,4 @@ internal static class StepWords
         StepKind.Cores => "twice the cores",
         _ => "twice the memory",
     };
-
-    private static string Load(StepToTarget step) => $"{NumberFormat.Count(step.Design.SustainedTps)} TPS";
 }

@@ -1,3 +1,4 @@
+using Aurigraph.Capacity.Study;
 using Aurigraph.Reports.Capacity.Decision;
 using Aurigraph.Reports.Capacity.Live;
 using Aurigraph.Reports.Capacity.Tables;
@@ -60,6 +61,8 @@ internal static class CapacityPage
             Small(MemoryUse.Of(view) with { Finding = "Memory" }, "memory-use", () => MemoryUse.Draw(view)))
         { Css = "three" };
         yield return DecisionTables.Overview(view);
+        foreach (StudyCase asked in view.Study.Cases.Where(row => row.IsAsked))
+            yield return Answer("What if", CaseWords.Sentence(asked));
         (string, string)? plan = view.Study.Search is null ? null : ("See the plan.", OtherHardware.PageName);
         string aside = plan is not null && StepWords.ReachTarget(view) ? "The study also looked for a design on other machines." : "";
         if ($"{screen.Hardware} {aside}".Trim() is { Length: > 0 } hardware)

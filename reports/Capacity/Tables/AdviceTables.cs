@@ -3,7 +3,6 @@ using Aurigraph.Capacity.Study;
 using Aurigraph.Reports.Capacity.Decision;
 using Aurigraph.Reports.Capacity.Judgement;
 using Aurigraph.Reports.Capacity.Wording;
-using Aurigraph.Reports.Planning;
 using Aurigraph.Reports.Tables;
 using Aurigraph.Units;
 
@@ -18,22 +17,23 @@ internal static class AdviceTables
         List<string[]> rows = [];
         if (subject.Capacity.Tuned is { } best)
         {
-            rows.Add(StepRow("Change the settings", best, $"{CapacityWords.Capital(SettingsWords.Changes(subject, best))}.", before: null,
-                SettingsWords.FileOf(subject.Capacity.Name)));
+            rows.Add(["Change the settings", .. Figures(subject, best), $"{CapacityWords.Capital(SettingsWords.Changes(subject, best))}.",
+                SettingsWords.GivesUp(best), SettingsWords.FileOf(subject.Capacity.Name)]);
         }
         BestSettings? before = subject.Capacity.Tuned;
         foreach (StepToTarget step in view.Study.Steps)
         {
             string description = StepWords.Description(before?.Experiment ?? subject.Capacity.Experiment, step.Design.Experiment);
-            rows.Add(StepRow(CapacityWords.Capital(StepWords.Action(step)), step.Design, description, before, StepWords.FileOf(step)));
+            rows.Add([CapacityWords.Capital(StepWords.Action(step)), .. Figures(subject, step.Design), description,
+                GivesUp(step.Design, before), StepWords.FileOf(step)]);
             before = step.Design;
         }
         if (!StepWords.ReachTarget(view) && Recommendation.DesignOf(view) is { } design)
             rows.Add(HardwareRow(design, qualifies: view.Study.Search?.Order?.Qualifies ?? true));
         return new("way", $"The way from {subject.Label} to {NumberFormat.Count(subject.Need)} TPS",
             "Each step builds on the one before, except for other hardware. The files are beside this report",
-            [new("Step", ColumnKind.Head), new("TPS", ColumnKind.Strong), new("Recovers at", ColumnKind.Number), new("Design"),
-             new("What you give up"), new("File", ColumnKind.Code)],
+            [new("Step", ColumnKind.Head), new("TPS", ColumnKind.Strong), new("Recovers at", ColumnKind.Number),
+             new("Archive per day", ColumnKind.Number), new("Design"), new("What you give up"), new("File", ColumnKind.Code)],
             [.. rows.Select((row, index) => (string[])[$"{index + 1}. {row[0]}", .. row[1..]])])
         {
             Note = "“Recovers at” is the load at which all nodes catch up after a restart of the leader. Each file has that load."
@@ -53,17 +53,23 @@ internal static class AdviceTables
             .Select(design => $"{design.Label}: only {design.View.Reason}.")),
     };
 
-    private static string[] StepRow(string action, BestSettings design, string description, BestSettings? before, string file)
+    private static string[] Figures(ScenarioView subject, BestSettings design) =>
+    [
+        NumberFormat.Count(design.SustainedTps), DecisionTables.Recovering(design.Judged),
+        DecisionTables.Size(design.Judged is { } judged ? DailyWrites.Of(subject.Of(judged))?.Archive : null),
+    ];
+
+    private static string GivesUp(BestSettings design, BestSettings? before)
     {
         BestSettings further = design with { GivesUp = [.. design.GivesUp.Except(before?.GivesUp ?? [])] };
-        string givesUp = before is not null && further.GivesUp.Count == 0 ? "Nothing more." : SettingsWords.GivesUp(further);
-        return [action, NumberFormat.Count(design.SustainedTps), DecisionTables.Recovering(design.Judged), description, givesUp, file];
+        return before is not null && further.GivesUp.Count == 0 ? "Nothing more." : SettingsWords.GivesUp(further);
     }
 
     private static string[] HardwareRow(Plan design, bool qualifies) =>
     [
         "Order other hardware", NumberFormat.Count(design.Target.Tps), qualifies ? NumberFormat.Count(design.Target.Tps) : "not shown",
-        $"{CapacityWords.Capital(OrderWords.Purchase(design.Bill))}.", $"See {OtherHardware.PageName}.", Recommendation.FileName,
+        "see the plan", $"{CapacityWords.Capital(OtherHardware.Purchase(design))}.", $"See {OtherHardware.PageName}.",
+        Recommendation.FileName,
     ];
 
     private static IEnumerable<(string Label, ScenarioView View)> Designs(StudyView view)

@@ -58,7 +58,8 @@ internal static class DecisionTables
         IEnumerable<string> notes =
         [
             Assumptions.Workload(subject.Capacity.Experiment),
-            "To simulate a case of your own, add --what-if to the command, with disk=nvme, cores=8, accounts=50M or any scenario key.",
+            $"To simulate a case of your own, run: {ProgramName.Text} capacity FILE --what-if disk=nvme. You can also ask for cores=8, "
+                + "accounts=50M or any scenario key.",
             .. cases.Where(row => row.Remark.Length > 0).Select(CaseWords.Sentence),
             subject.Capacity.Tuned is null ? "" : "The best settings are those for the stated case; other cases may have better ones.",
             cases.Any(row => row.Files.Count > 0) ? "The simulated changes are beside this report, as what-if-1.yaml and so on." : "",

@@ -39,7 +39,7 @@ internal static class GoWords
             Ground.SlowRecovery { Recovering: > 0 } g =>
                 $"if the load can drop to {NumberFormat.Short(g.Recovering)} after a restart: above that, it does not recover in time",
             Ground.SlowRecovery => "if no validator ever restarts: it did not recover at any load that was tried",
-            Ground.EndsEarly g => $"if the load need last only {NumberFormat.Span(g.Seconds)}: then {g.Cause}",
+            Ground.EndsEarly g => $"if you act within {NumberFormat.Span(g.Seconds)}, because then {g.Cause}",
             Ground.RetriesOverload g => $"if no outage lasts {NumberFormat.Span(g.OutageSeconds)}: retries then keep it overloaded",
             Ground.NoPlannedRate => "if this is enough: the scenario plans no rate",
             _ => throw new ArgumentOutOfRangeException(nameof(decision), ground, "This ground has no words."),

@@ -17,12 +17,16 @@ using static System.FormattableString;
 
 namespace Aurigraph.Studies.Tests.Advice;
 
-/// <summary>Checks each answer of <c>capacity</c> and <c>plan</c> for generated scenarios by plain runs, which are five times as long,
-/// have another seed, and have the user's own load. The variable AURIGRAPH_ADVICE_SEED gives the study other scenarios.</summary>
+/// <summary>Checks each answer of <c>capacity</c> and <c>plan</c> for generated scenarios by plain runs, which are at least five times as
+/// long, have another seed, and have the user's own load. AURIGRAPH_ADVICE_SEED gives the study other scenarios.</summary>
 [Trait("Category", "slow")]
 public sealed class DrawnAdviceTests(ITestOutputHelper output)
 {
     private const int Longer = 5;
+
+    /// <summary>A run with only a few calls of a rare kind passes or fails a limit on finality by chance.</summary>
+    private const int RareCallsMin = 60;
+
     private const string TwiceTooHigh = "TWICE TOO HIGH";
 
     [Fact]
@@ -74,17 +78,19 @@ public sealed class DrawnAdviceTests(ITestOutputHelper output)
             yield return $"90 % fails: {failure}{(Failure(need, answer, answer.Tps / 2) is null ? "" : $" {TwiceTooHigh}")}";
         if (answer.IsHighest && Failure(need, answer, 1.25 * answer.Tps) is null)
             yield return "125 % is sustained";
-        // The window begins 21 s after the restart, and has two of the scenario's periods.
-        string[] restart = ["faults=[{at: 12s, crash: leader, restartAfter: 3s}]", "warmup=36s", "duration=24s"];
-        if (answer.RecoveringTps is > 0 and double tps && Failure(need, answer, tps, restart) is { } stuck)
+        if (answer.RecoveringTps is > 0 and double tps && Failure(need, answer, tps, restarts: true) is { } stuck)
             yield return Invariant($"no recovery at {tps:0}: {stuck}");
     }
 
     /// <summary>Why a design does not sustain a load; null if it does.</summary>
-    private static string? Failure(DrawnNeed need, Answer answer, double tps, params string[] more)
+    private static string? Failure(DrawnNeed need, Answer answer, double tps, bool restarts = false)
     {
         string limits = need.Settings.Single(setting => setting.StartsWith("thresholds=", StringComparison.Ordinal));
-        LoadedScenario plain = DrawnNeed.Read(answer.Scenario, [.. need.Load(tps, Longer), limits, "seed=777", .. more]);
+        double rarest = need.Scenario.Experiment.Workload.Mix?.Kinds.Min(kind => kind.Share) ?? 1;
+        int times = Math.Max(Longer, (int)(RareCallsMin / (rarest * tps) / DrawnNeed.LoadSeconds));
+        // The window then begins 21 s after the restart.
+        string[] restart = ["faults=[{at: 12s, crash: leader, restartAfter: 3s}]", "warmup=36s", $"duration={(times - 3) * DrawnNeed.LoadSeconds}s"];
+        LoadedScenario plain = DrawnNeed.Read(answer.Scenario, [.. need.Load(tps, times), limits, "seed=777", .. restarts ? restart : []]);
         RunResult run = Simulator.Run(plain, null, null, CancellationToken.None).Result;
         double final = run.Finality.Count / (run.Throughput.OfferedTps * plain.Experiment.Duration.Seconds);
         if (!RunJudgement.Holds(run) || run.Stranded is not null || final < 0.999)

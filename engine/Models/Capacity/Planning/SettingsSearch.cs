@@ -119,7 +119,8 @@ public sealed class SettingsSearch(
     private async Task<double?> KneeAsync(
         ExperimentDefinition candidate, double first, double lowest, double ceiling, CancellationToken cancellation)
     {
-        var search = new KneeSearch(LoadProbe.Covering(runner, serviceLevel, DesignTrial.FirstWindow(candidate, ceiling)), new ProbeLog());
+        var probe = LoadProbe.Covering(runner, serviceLevel, DesignTrial.FirstWindow(candidate, ceiling));
+        var search = new KneeSearch(probe with { CalculatesLongCalls = true }, new ProbeLog());
         KneeBracket bracket = await search.FindAsync(candidate, candidate.Seed, first, Lead, Resolution,
             Math.Max(lowest, ceiling / 100), 2 * ceiling, cancellation).ConfigureAwait(false);
         return bracket.Sustained;

@@ -25,6 +25,9 @@ public sealed class DesignJudge(IProbeRunner runner, CapacitySettings settings, 
     /// <summary>A guess: a resource limits a knee that uses at least this share of it.</summary>
     private const double LimitingShareMin = 0.75;
 
+    /// <summary>Knees differ by a few percent between seeds, so a load right at one would fail with every other seed.</summary>
+    private const double AdvisedShareMax = 0.95;
+
     private readonly Lazy<IReadOnlyList<Ceiling>> _ceilings = new(() => CeilingLadder.Of(design));
     private Task<Probe>? _idle;
 
@@ -168,7 +171,8 @@ public sealed class DesignJudge(IProbeRunner runner, CapacitySettings settings, 
             return null;
         double planned = design.Workload.PeakRate;
         return await new RestartTrial(loads, settings.Conditions, design, knee, atKnee.Result)
-            .LoadAsync(planned > 0 && planned <= knee ? planned : SteadyLoad.RoundedDown(knee), cancellation).ConfigureAwait(false);
+            .LoadAsync(planned > 0 && planned <= knee ? planned : SteadyLoad.RoundedDown(AdvisedShareMax * knee), cancellation)
+            .ConfigureAwait(false);
     }
 
     private KneeLimit LimitAt(double knee, Probe? refused)

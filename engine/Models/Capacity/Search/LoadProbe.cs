@@ -38,6 +38,9 @@ public sealed record LoadProbe(IProbeRunner Runner, IReadOnlyList<Threshold> Ser
     /// <summary>Receives each run that is sustained; null if nobody needs them.</summary>
     internal Action<SteadyRun>? Sustained { get; init; }
 
+    /// <summary>Whether only the formula judges rare and long calls. That is quick, but a little optimistic.</summary>
+    internal bool CalculatesLongCalls { get; init; }
+
     private Duration? Warmup { get; init; }
 
     /// <summary>Whether the load is so low that a window need not wait for a checkpoint, a second period or a rare call.</summary>
@@ -133,7 +136,7 @@ public sealed record LoadProbe(IProbeRunner Runner, IReadOnlyList<Threshold> Ser
     }
 
     private Duration WindowForLongCalls(ExperimentDefinition scenario, double rate) =>
-        new Planning.PlanTarget(rate, ServiceLevel).WindowForLongCalls(scenario);
+        CalculatesLongCalls ? Duration.Zero : new Planning.PlanTarget(rate, ServiceLevel).WindowForLongCalls(scenario);
 
     /// <summary>A window may hold none of the rare calls that break a limit on finality in the long run. A transaction that waits for one
     /// also takes the usual time.</summary>

@@ -52,7 +52,7 @@ internal sealed record CaseVariant(string Change, LoadedScenario? Written, Loade
         if (scenario.Workload.Protocol != ClientProtocol.Http)
             yield return ("clients that use HTTP", "clients=http");
         if (scenario.Storage is { Engine: StateEngine.RocksDb, IsOnDisk: true })
-            yield return ("LevelDB, which reads through free memory", "storage.engine=leveldb");
+            yield return ("LevelDB, which needs free memory for its reads", "storage.engine=leveldb");
         if (scenario.Costs.Name.StartsWith("skylake", StringComparison.Ordinal))
             yield return ("a faster processor (AMD EPYC)", "processor=reference");
         foreach (NamedDisk disk in NamedDisk.All)
