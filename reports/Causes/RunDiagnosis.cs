@@ -88,8 +88,9 @@ public static class RunDiagnosis
             + (LossCause.LongFault(run.Result, run.Experiment) is { } fault ? $" A fault was in force at the time ({fault.Text})." : "");
     }
 
-    private static Diagnosis? Queries(Evidence run) => run.Result.Faults.Count > 0 ? Busiest(run) ?? LongestFault(run)
-        : Slow(run, MissedLimit.OfAll(areQueries: true)) ?? Busiest(run);
+    /// <summary>The waits of queries leave out those that got no answer, so a full resource says more.</summary>
+    private static Diagnosis? Queries(Evidence run) =>
+        Busiest(run) ?? (run.Result.Faults.Count > 0 ? LongestFault(run) : Slow(run, MissedLimit.OfAll(areQueries: true)));
 
     private static Diagnosis? Standstill(Evidence run)
     {

@@ -44,7 +44,11 @@ internal static class Obstacles
             bool isOfCalls = floor.Calls.Wait(share) >= floor.Finality(share);
             string formula = isOfCalls ? $"{expression}: {floor.Calls.Explain(share)}"
                 : $"{expression}: {Explain(floor, share)} = {Figures.Time(floor.Finality(share))} without queueing";
-            return new PlanObstacle("finality", "finality", 0, formula) { Slower = Slower(target, floor.Finality(share)), IsOfCalls = isOfCalls };
+            return new PlanObstacle("finality", "finality", 0, formula)
+            {
+                Slower = Slower(target, floor.Finality(share)),
+                IsOfCalls = isOfCalls,
+            };
         }
         return null;
     }
