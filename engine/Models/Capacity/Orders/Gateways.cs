@@ -54,7 +54,7 @@ internal static class Gateways
             + (QueryTraffic.Of(experiment) is { } asked ? asked.BytesIn(queries) + asked.BytesOut(queries) : 0);
     }
 
-    /// <summary>The cores that a host needs for a service. Those of a gateway already include its reserve.</summary>
+    /// <summary>The cores that a host needs for a service. A gateway's cores already include its reserve.</summary>
     public static double CoresOfHost(Reservation service, PlanRules rules) =>
         service.Name == ClientTraffic.GatewayName ? service.Cores : service.Cores / rules.UtilisationMax;
 

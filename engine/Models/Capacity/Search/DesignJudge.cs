@@ -41,7 +41,7 @@ public sealed class DesignJudge(IProbeRunner runner, CapacitySettings settings, 
     /// <summary>The ceilings, lowest first.</summary>
     internal IReadOnlyList<Ceiling> Ceilings => _ceilings.Value;
 
-    /// <summary>The lowest ceiling. Those of nodes that only follow the log count too: every node must keep up.</summary>
+    /// <summary>The lowest ceiling. Nodes that only follow the log count too, because every node must keep up.</summary>
     internal double Bound => Ceilings is [var lowest, ..] ? lowest.Tps / TracePeak.Factor(design.Workload) : double.PositiveInfinity;
 
     /// <summary>The probes so far, by rising rate.</summary>

@@ -36,7 +36,7 @@ internal sealed class LoadPoints(
         return (point, await ContainerLoss.GapAsync(runner, scenario, run, rate, end, cancellation).ConfigureAwait(false));
     }
 
-    /// <summary>Returns the figures at the knee. Unless the study is thorough, they are those of the run that sustained it.</summary>
+    /// <summary>Returns the figures at the knee. Unless the study is thorough, they come from the run that sustained it.</summary>
     public async Task<LoadPoint> AtKneeAsync(CancellationToken cancellation) =>
         (await PointAsync(_knee, settings.IsThorough ? null : _sustained, cancellation).ConfigureAwait(false)).Point;
 

@@ -28,7 +28,7 @@ internal sealed class RestartTrial(
     /// <summary>Whether a restart says anything about a design. Without syncs, it loses data by the user's choice.</summary>
     public static bool Suits(ExperimentDefinition design) => design.Storage.Sync != SyncMode.None;
 
-    /// <summary>The condition under which all nodes count as caught up: a lag of under a second, or under twice that of a run without
+    /// <summary>The condition under which all nodes count as caught up: a lag of under a second, or under twice the lag of a run without
     /// faults.</summary>
     public static Threshold CaughtUp(RunResult undisturbed)
     {
@@ -59,7 +59,7 @@ internal sealed class RestartTrial(
         return await FailureAfterAsync(RecoverySecondsMax, tps, cancellation).ConfigureAwait(false);
     }
 
-    /// <summary>Counts, such as those of elections and rejections, include the outage itself.</summary>
+    /// <summary>Counts of events, such as elections and rejections, include the outage itself.</summary>
     private static bool IsOfWindow(Threshold condition) =>
         condition.Metric.Contains("finality", StringComparison.Ordinal) || condition.Metric.Contains("latency", StringComparison.Ordinal);
 

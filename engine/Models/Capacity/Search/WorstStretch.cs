@@ -13,7 +13,7 @@ public sealed record WorstStretch(IReadOnlyList<double> Factors, Duration Step)
     /// <summary>A guess: limits on finality allow no queue that takes longer to build up and to drain.</summary>
     private const double SecondsMax = 15;
 
-    /// <summary>Its mean load, relative to that of the whole trace; above 0.</summary>
+    /// <summary>Its mean load, relative to the whole trace's mean; above 0.</summary>
     public double Mean => Factors.Average();
 
     /// <summary>The time after which it repeats; null if it is an even load.</summary>
