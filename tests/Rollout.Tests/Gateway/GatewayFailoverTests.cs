@@ -37,20 +37,26 @@ public sealed class GatewayFailoverTests : IAsyncLifetime
     [Requires("haproxy")]
     public async Task Nodes_that_share_the_name_of_their_container_get_equal_shares()
     {
-        HttpClient client = await StartAsync(hasRedis: false);
+        HttpClient client = await StartAsync(hasRedis: false, checksNotice: true);
 
         Assert.Equal(Enumerable.Repeat(2, Nodes), (await SubmitAsync(client, 2 * Nodes)).CountBy(status => status).Select(n => n.Value));
     }
 
+    // At the moment when its checks give up a node, the gateway ends the requests that are trying that node. So the requests of this test
+    // come either before or after that moment.
     [RequiresTheory("haproxy")]
-    [InlineData(false, HttpStatusCode.ServiceUnavailable)]
-    [InlineData(true, HttpStatusCode.OK)]
+    [InlineData(false, false, HttpStatusCode.ServiceUnavailable)]
+    [InlineData(false, true, HttpStatusCode.ServiceUnavailable)]
+    [InlineData(true, false, HttpStatusCode.OK)]
+    [InlineData(true, true, HttpStatusCode.OK)]
     public async Task When_a_container_dies_the_others_take_its_requests_and_none_denies_its_transactions(
-        bool hasRedis, HttpStatusCode ofTheDead)
+        bool hasRedis, bool checksNotice, HttpStatusCode ofTheDead)
     {
-        HttpClient client = await StartAsync(hasRedis);
+        HttpClient client = await StartAsync(hasRedis, checksNotice);
         Uri[] statuses = [.. (await SubmitAsync(client, Nodes)).OrderBy(status => status.OriginalString, StringComparer.Ordinal)];
         await _containers[0].StopAsync();
+        if (checksNotice)
+            await UntilAsync(client, "DOWN", Nodes / 2);
 
         Assert.Equal(statuses[4..].ToHashSet(), (await SubmitAsync(client, 2 * Nodes)).ToHashSet());
         HttpResponseMessage[] replies = await Task.WhenAll(statuses.Select(status => client.GetAsync(status)));
@@ -70,7 +76,7 @@ public sealed class GatewayFailoverTests : IAsyncLifetime
         return statuses;
     }
 
-    private async Task<HttpClient> StartAsync(bool hasRedis)
+    private async Task<HttpClient> StartAsync(bool hasRedis, bool checksNotice)
     {
         string scenario = $$"""
             schema: aurigraph.sim/1
@@ -91,22 +97,24 @@ public sealed class GatewayFailoverTests : IAsyncLifetime
         await File.WriteAllTextAsync(written["cfg"], (await File.ReadAllTextAsync(written["haproxy/haproxy.cfg"]))
             .Replace("parse-resolv-conf", $"nameserver test {names.At}", StringComparison.Ordinal)
             .Replace("init-addr libc,", "init-addr ", StringComparison.Ordinal)
+            .Replace(" fall 3 ", checksNotice ? " fall 3 " : " fall 1000 ", StringComparison.Ordinal)
             .Replace("bind *", $"bind {_address}", StringComparison.Ordinal));
         // As a daemon, HAProxy returns once it listens.
         await written.PassesAsync("haproxy", "-D", "-q", "-f", "cfg", "-p", "pid");
         _gateway = Process.GetProcessById(int.Parse(await File.ReadAllTextAsync(written["pid"]), CultureInfo.InvariantCulture));
-        await UntilAllAreUpAsync(client);
+        // Until a node has passed its first check, its state is "UP 1/3", and a single failed check would give it up.
+        await UntilAsync(client, "UP", Nodes);
         return client;
     }
 
-    private async Task UntilAllAreUpAsync(HttpClient client)
+    private async Task UntilAsync(HttpClient client, string state, int nodes)
     {
         using var timer = new PeriodicTimer(TimeSpan.FromMilliseconds(50));
         for (var waited = Stopwatch.StartNew(); ; await timer.WaitForNextTickAsync())
         {
             string table = await client.GetStringAsync(new Uri($"http://{_address}:7502/;csv"));
-            if (table.Split('\n').Where(row => row.Contains(",business-", StringComparison.Ordinal))
-                .All(row => row.Contains(",UP", StringComparison.Ordinal) || row.StartsWith("admission,", StringComparison.Ordinal)))
+            IEnumerable<string> rows = table.Split('\n').Where(row => row.StartsWith("business,business-", StringComparison.Ordinal));
+            if (rows.Count(row => row.Contains($",{state},", StringComparison.Ordinal)) == nodes)
                 return;
             Assert.True(waited.Elapsed < TimeSpan.FromSeconds(40), table);
         }
