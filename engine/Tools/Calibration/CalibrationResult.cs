@@ -10,8 +10,12 @@ namespace Aurigraph.Calibration;
 /// <param name="Costs">The costs, in the order of cost tables.</param>
 public sealed record CalibrationResult(double KernelNs, IReadOnlyDictionary<string, double> Kernels, IReadOnlyList<MeasuredCost> Costs)
 {
-    /// <summary>With fewer rounds than this, other programs left the calibration too little CPU time for good figures.</summary>
+    /// <summary>So many rounds give good figures. With fewer, the timed costs get a higher uncertainty.</summary>
     public const int RoundsTarget = 30;
+
+    /// <summary>With fewer rounds than this, other programs left the calibration too little CPU time. An idle Xeon of 2 GHz completes
+    /// about 20.</summary>
+    internal const int RoundsOfBusyMachine = 12;
 
     /// <summary>Measured figures that have no key in cost tables, in the order of measurement.</summary>
     public IReadOnlyList<MeasuredFact> Facts { get; init; } = [];

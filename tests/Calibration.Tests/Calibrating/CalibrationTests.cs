@@ -71,7 +71,7 @@ public class CalibrationTests
     {
         ExperimentDefinition plain = Read("alone");
         Assert.Equal(
-            ["signed", "full", "cached", "missed", "wide", "distant", "requests", "trickle", "http", "grpc", "paying", "stream", "bulk",
+            ["signed", "full", "cached", "missed", "wide", "distant", "requests", "calls", "http", "grpc", "paying", "stream", "bulk",
                 "queries", "http-queries", "grpc-queries", "bulk-queries"],
             ReferenceNetwork.All.Where(n => !n.IsNeededFor(plain)).Select(n => n.Name));
     }

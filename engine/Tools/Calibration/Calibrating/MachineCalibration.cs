@@ -111,9 +111,9 @@ public sealed record MachineCalibration(CalibrationResult Result, IReadOnlyList<
                 + $"{string.Join(", ", fit.Unsettled)}.");
         const string Again = "The costs are inaccurate; measure again when the machine is idle.";
         List<string> warnings = [];
-        if (timed.Rounds < CalibrationResult.RoundsTarget)
+        if (timed.Rounds < CalibrationResult.RoundsOfBusyMachine)
             warnings.Add($"The machine was slow or busy, so only {timed.Rounds} rounds were measured instead of at least "
-                + $"{CalibrationResult.RoundsTarget}. {Again}");
+                + $"{CalibrationResult.RoundsOfBusyMachine}. {Again}");
         if (disturbed.Count > 0)
             warnings.Add($"Other programs or virtual machines took CPU time while these networks ran: "
                 + $"{string.Join(", ", disturbed)}. {Again}");

@@ -35,7 +35,7 @@ public sealed record ReferenceNetwork(string Name, (int Processes, int Nodes) Va
         new("wide", (2, 8), 10, 20, 150) { Slim = 9, IsOnDisk = true, HeartbeatMs = 500, Accounts = 50_000 },
         new("distant", (1, 3), 1, 500, 8) { IsEmulated = true },
         new("requests", (1, 1), 1, 250, 20) { Protocol = ClientProtocol.Http, Size = 4_000, Accounts = 10_000 },
-        new("trickle", (1, 1), 1, 20, 10) { Protocol = ClientProtocol.Grpc, Accounts = 10_000 },
+        new("calls", (1, 1), 1, 1_500, 20) { Protocol = ClientProtocol.Grpc, Accounts = 10_000 },
         new("http", (3, 1), 1, 20_000, 10) { Protocol = ClientProtocol.Http, Accounts = 50_000, IsFlooded = true },
         new("grpc", (1, 3), 2, 18_000, 15) { Protocol = ClientProtocol.Grpc, Accounts = 10_000, IsFlooded = true },
         new("paying", (1, 1), 1, 12_000, 20) { Protocol = ClientProtocol.Http, IsSigned = true, IsFlooded = true },

@@ -32,6 +32,7 @@ internal static class ReferencePriors
         new(NodeCost.ColdHandOver, 1.6, NodeCost.ColdWakeUp),
         new(NodeCost.IdlePerNode, 0.2, NodeCost.IdlePerProcess),
         new(NodeCost.UncompiledPerRequest, 4, NodeCost.UncompiledPerMessage),
+        new(NodeCost.ColdRequest, 0.9, NodeCost.ColdWakeUp),
     ];
 
     /// <summary>CPU times of the load driver, in nanoseconds.</summary>
