@@ -16,14 +16,18 @@ public sealed record BuildRatio(double Other, double Estimate, double Low, doubl
     /// exponent is within 0.2 of what is expected.</summary>
     private const double ExpectedWeight = 0.04 / 0.2;
 
+    /// <summary>A comparison shows so many figures, and each is a chance for a false alarm (Bonferroni's correction).</summary>
+    private const int Figures = 4;
+
     /// <summary>Whether equal builds would differ so much in this direction at most once in twenty comparisons.</summary>
     public bool HasDirection { get; init; }
 
     /// <summary>The figure of this build, at the same speed as <see cref="Other"/>.</summary>
     public double Own => Other * Estimate;
 
-    /// <summary>Whether the interval rules out that the builds are equal.</summary>
-    public bool IsClear => Low > 1 || High < 1;
+    /// <summary>Whether equal builds would differ so much in any of four figures at most once in twenty comparisons. That asks for more
+    /// than an interval that excludes 1.</summary>
+    public bool IsClear { get; init; }
 
     /// <summary>Compares the runs of two builds, at least two of each. All figures and speeds must be above 0.</summary>
     /// <param name="own">The runs of this build.</param>
@@ -51,6 +55,7 @@ public sealed record BuildRatio(double Other, double Estimate, double Low, doubl
             Math.Exp(difference), Math.Exp(difference - margin), Math.Min(double.MaxValue, Math.Exp(difference + margin)))
         {
             HasDirection = Math.Abs(difference) > StudentT.InvCDF(0, 1, freedom, 0.95) * error,
+            IsClear = Math.Abs(difference) > StudentT.InvCDF(0, 1, freedom, 1 - (0.025 / Figures)) * error,
         };
     }
 

@@ -42,6 +42,17 @@ public sealed class BuildComparisonTests
     }
 
     [Fact]
+    public void Equal_builds_seem_to_differ_in_one_of_four_figures_once_in_twenty_comparisons()
+    {
+        var random = new SeededGenerator(1);
+        (double, double)[] Runs() =>
+            [.. Enumerable.Range(0, 3).Select(_ => (Math.Exp(0.1 * random.NextStandardNormal()), 0.3 + (random.NextDouble() / 5)))];
+        bool Differs(int figure) => new BuildFigure($"{figure}", "", BuildRatio.Of(Runs(), Runs())).Differs;
+
+        Assert.InRange(Enumerable.Range(0, 2_000).Count(_ => Enumerable.Range(0, 4).Any(Differs)), 70, 130);
+    }
+
+    [Fact]
     public void A_slower_machine_does_not_pass_for_a_slower_build()
     {
         BuildComparison comparison = Of(Slower, Run(false, 10, 1), Run(true, 20, 0.5), Run(true, 25, 0.4), Run(false, 12.5, 0.8));
