@@ -5,7 +5,7 @@ warmup: 10s
 duration: 8s
 drain: 3s
 deployment:
-  hosts: [ { id: here, cores: 2, memory: 25273MB } ]
+  hosts: [{ id: here, cores: 2, memory: 25273MB }]
   containers:
     - { role: validator, count: 4, nodes: 1, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
     - { role: business, count: 1, nodes: 1, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
@@ -17,10 +17,10 @@ crypto: { scheme: ed25519 }
 costs: costs.yaml
 runtime: { start: cold }
 workload:
-  client: { host: here, protocol: grpc-batch }
+  client: { protocol: grpc-batch, host: here }
   transactionSize: 600B
   accounts: { count: 300000 }
-  stages: [ { rate: 445/s, for: rest } ]
+  stages: [ { rate: 796/s, for: rest } ]
   mix:
     - { name: transfer, share: 75% }
     - { name: contract, share: 20%, size: 200B, cpu: 18us, reads: 1, writes: 1, hot: none }

@@ -3,9 +3,9 @@ name: design-02
 seed: 2
 warmup: 18s
 duration: 18s
-drain: 3s
+drain: 0s
 deployment:
-  hosts: [ { id: here, cores: 2, memory: 25273MB } ]
+  hosts: [{ id: here, cores: 2, memory: 25273MB }]
   containers:
     - { role: validator, count: 3, nodes: 1, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
     - { role: business, count: 1, nodes: 2, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
@@ -17,10 +17,10 @@ crypto: { scheme: none }
 costs: costs.yaml
 runtime: { start: cold }
 workload:
-  client: { host: here, protocol: grpc }
+  client: { protocol: grpc, host: here }
   transactionSize: 128B
   accounts: { count: 300000 }
-  stages: [ { rate: 1778/s, for: rest } ]
+  stages: [ { rate: 2444/s, for: rest } ]
   mix:
     - { name: transfer, share: 48% }
     - { name: contract, share: 50%, size: 600B, cpu: 144us, reads: 6, writes: 1, hot: none }

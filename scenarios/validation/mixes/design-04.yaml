@@ -3,9 +3,9 @@ name: design-04
 seed: 4
 warmup: 14s
 duration: 18s
-drain: 3s
+drain: 0s
 deployment:
-  hosts: [ { id: here, cores: 2, memory: 25273MB } ]
+  hosts: [{ id: here, cores: 2, memory: 25273MB }]
   containers:
     - { role: validator, count: 1, nodes: 3, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
     - { role: business, count: 1, nodes: 1, cores: 0.7, memory: 1GB, host: here, cpuLimit: quota }
@@ -18,10 +18,10 @@ crypto: { scheme: ed25519 }
 costs: costs.yaml
 runtime: { start: cold }
 workload:
-  client: { host: here, protocol: grpc-batch }
+  client: { protocol: grpc-batch, host: here }
   transactionSize: 250B
   accounts: { count: 2000000 }
-  stages: [ { rate: 5153/s, for: rest } ]
+  stages: [ { rate: 9945/s, for: rest } ]
   mix:
     - { name: transfer, share: 9% }
     - { name: contract, share: 90%, size: 200B, cpu: 12us, reads: 1, writes: 2, hot: { accounts: 1, share: 60% } }

@@ -3,9 +3,9 @@ name: design-06
 seed: 6
 warmup: 14s
 duration: 18s
-drain: 3s
+drain: 0s
 deployment:
-  hosts: [ { id: here, cores: 2, memory: 25273MB } ]
+  hosts: [{ id: here, cores: 2, memory: 25273MB }]
   containers:
     - { role: validator, count: 1, nodes: 5, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
     - { role: business, count: 1, nodes: 1, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
@@ -17,10 +17,10 @@ crypto: { scheme: none }
 costs: costs.yaml
 runtime: { start: cold }
 workload:
-  client: { host: here, protocol: driver }
+  client: { protocol: driver, host: here }
   transactionSize: 250B
   accounts: { count: 30000 }
-  stages: [ { rate: 10254/s, for: rest } ]
+  stages: [ { rate: 10982/s, for: rest } ]
   mix:
     - { name: transfer, share: 75% }
     - { name: contract, share: 20%, size: 600B, cpu: 241us, reads: 0, writes: 2, hot: none }

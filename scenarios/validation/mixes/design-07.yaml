@@ -5,7 +5,7 @@ warmup: 10s
 duration: 8s
 drain: 3s
 deployment:
-  hosts: [ { id: here, cores: 2, memory: 25273MB } ]
+  hosts: [{ id: here, cores: 2, memory: 25273MB }]
   containers:
     - { role: validator, count: 3, nodes: 1, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
     - { role: business, count: 1, nodes: 1, cores: 0.7, memory: 1GB, host: here, cpuLimit: quota }
@@ -18,10 +18,10 @@ crypto: { scheme: none }
 costs: costs.yaml
 runtime: { start: cold }
 workload:
-  client: { host: here, protocol: driver }
+  client: { protocol: driver, host: here }
   transactionSize: 128B
   accounts: { count: 100000 }
-  stages: [ { rate: 75/s, for: rest } ]
+  stages: [ { rate: 95/s, for: rest } ]
   mix:
     - { name: transfer, share: 75% }
     - { name: contract, share: 20%, size: 600B, cpu: 163us, reads: 3, writes: 2, hot: none }

@@ -3,9 +3,9 @@ name: design-08
 seed: 8
 warmup: 18s
 duration: 18s
-drain: 3s
+drain: 0s
 deployment:
-  hosts: [ { id: here, cores: 2, memory: 25273MB } ]
+  hosts: [{ id: here, cores: 2, memory: 25273MB }]
   containers:
     - { role: validator, count: 4, nodes: 1, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
     - { role: business, count: 1, nodes: 1, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
@@ -18,10 +18,10 @@ crypto: { scheme: ed25519 }
 costs: costs.yaml
 runtime: { start: cold }
 workload:
-  client: { host: here, protocol: http }
+  client: { protocol: http, host: here }
   transactionSize: 128B
   accounts: { count: 30000 }
-  stages: [ { rate: 2841/s, for: rest } ]
+  stages: [ { rate: 3987/s, for: rest } ]
   mix:
     - { name: transfer, share: 49% }
     - { name: contract, share: 50%, size: 200B, cpu: 24us, reads: 3, writes: 4, hot: { accounts: 10, share: 30% } }

@@ -5,7 +5,7 @@ warmup: 10s
 duration: 8s
 drain: 3s
 deployment:
-  hosts: [ { id: here, cores: 2, memory: 25273MB } ]
+  hosts: [{ id: here, cores: 2, memory: 25273MB }]
   containers:
     - { role: validator, count: 3, nodes: 1, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
     - { role: business, count: 1, nodes: 1, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
@@ -17,10 +17,10 @@ crypto: { scheme: ed25519 }
 costs: costs.yaml
 runtime: { start: cold }
 workload:
-  client: { host: here, protocol: grpc-batch }
+  client: { protocol: grpc-batch, host: here }
   transactionSize: 1500B
   accounts: { count: 2000000 }
-  stages: [ { rate: 969/s, for: rest } ]
+  stages: [ { rate: 1399/s, for: rest } ]
   mix:
     - { name: transfer, share: 49% }
     - { name: contract, share: 50%, size: 600B, cpu: 67us, reads: 0, writes: 1, hot: none }

@@ -3,9 +3,9 @@ name: design-10
 seed: 10
 warmup: 18s
 duration: 18s
-drain: 3s
+drain: 0s
 deployment:
-  hosts: [ { id: here, cores: 2, memory: 25273MB } ]
+  hosts: [{ id: here, cores: 2, memory: 25273MB }]
   containers:
     - { role: validator, count: 1, nodes: 7, cores: 2, memory: 2GB, host: here, cpuLimit: quota }
     - { role: business, count: 1, nodes: 1, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
@@ -18,10 +18,10 @@ crypto: { scheme: ed25519 }
 costs: costs.yaml
 runtime: { start: cold }
 workload:
-  client: { host: here, protocol: http }
+  client: { protocol: http, host: here }
   transactionSize: 250B
   accounts: { count: 2000000 }
-  stages: [ { rate: 4473/s, for: rest } ]
+  stages: [ { rate: 6334/s, for: rest } ]
   mix:
     - { name: transfer, share: 78% }
     - { name: contract, share: 20%, size: 600B, cpu: 63us, reads: 3, writes: 2, hot: none }

@@ -5,7 +5,7 @@ warmup: 10s
 duration: 8s
 drain: 3s
 deployment:
-  hosts: [ { id: here, cores: 2, memory: 25273MB } ]
+  hosts: [{ id: here, cores: 2, memory: 25273MB }]
   containers:
     - { role: validator, count: 1, nodes: 1, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
     - { role: business, count: 1, nodes: 2, cores: 0.7, memory: 1GB, host: here, cpuLimit: quota }
@@ -18,10 +18,10 @@ crypto: { scheme: none }
 costs: costs.yaml
 runtime: { start: cold }
 workload:
-  client: { host: here, protocol: driver }
+  client: { protocol: driver, host: here }
   transactionSize: 600B
   accounts: { count: 300000 }
-  stages: [ { rate: 79/s, for: rest } ]
+  stages: [ { rate: 99/s, for: rest } ]
   mix:
     - { name: transfer, share: 8% }
     - { name: contract, share: 90%, size: 200B, cpu: 34us, reads: 3, writes: 2, hot: { accounts: 1, share: 60% } }

@@ -3,9 +3,9 @@ name: design-12
 seed: 12
 warmup: 14s
 duration: 18s
-drain: 3s
+drain: 0s
 deployment:
-  hosts: [ { id: here, cores: 2, memory: 25273MB } ]
+  hosts: [{ id: here, cores: 2, memory: 25273MB }]
   containers:
     - { role: validator, count: 1, nodes: 1, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
     - { role: business, count: 1, nodes: 2, cores: 0.7, memory: 1GB, host: here, cpuLimit: quota }
@@ -18,10 +18,10 @@ crypto: { scheme: none }
 costs: costs.yaml
 runtime: { start: cold }
 workload:
-  client: { host: here, protocol: driver }
+  client: { protocol: driver, host: here }
   transactionSize: 128B
   accounts: { count: 300000 }
-  stages: [ { rate: 5897/s, for: rest } ]
+  stages: [ { rate: 7357/s, for: rest } ]
   mix:
     - { name: transfer, share: 5% }
     - { name: contract, share: 90%, size: 200B, cpu: 6us, reads: 1, writes: 4, hot: { accounts: 10, share: 30% } }

@@ -5,7 +5,7 @@ warmup: 10s
 duration: 8s
 drain: 3s
 deployment:
-  hosts: [ { id: here, cores: 2, memory: 25273MB } ]
+  hosts: [{ id: here, cores: 2, memory: 25273MB }]
   containers:
     - { role: validator, count: 1, nodes: 5, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
     - { role: business, count: 1, nodes: 1, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
@@ -17,10 +17,10 @@ crypto: { scheme: none }
 costs: costs.yaml
 runtime: { start: cold }
 workload:
-  client: { host: here, protocol: grpc }
+  client: { protocol: grpc, host: here }
   transactionSize: 128B
   accounts: { count: 300000 }
-  stages: [ { rate: 255/s, for: rest } ]
+  stages: [ { rate: 328/s, for: rest } ]
   mix:
     - { name: transfer, share: 75% }
     - { name: contract, share: 20%, size: 200B, cpu: 269us, reads: 1, writes: 2, hot: { accounts: 10, share: 30% } }

@@ -3,9 +3,9 @@ name: design-14
 seed: 14
 warmup: 14s
 duration: 18s
-drain: 3s
+drain: 0s
 deployment:
-  hosts: [ { id: here, cores: 2, memory: 25273MB } ]
+  hosts: [{ id: here, cores: 2, memory: 25273MB }]
   containers:
     - { role: validator, count: 1, nodes: 5, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
     - { role: business, count: 1, nodes: 1, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
@@ -17,10 +17,10 @@ crypto: { scheme: ed25519 }
 costs: costs.yaml
 runtime: { start: cold }
 workload:
-  client: { host: here, protocol: grpc-batch }
+  client: { protocol: grpc-batch, host: here }
   transactionSize: 128B
   accounts: { count: 300000 }
-  stages: [ { rate: 3570/s, for: rest } ]
+  stages: [ { rate: 5027/s, for: rest } ]
   mix:
     - { name: transfer, share: 8% }
     - { name: contract, share: 90%, size: 200B, cpu: 12us, reads: 0, writes: 2, hot: { accounts: 1, share: 60% } }

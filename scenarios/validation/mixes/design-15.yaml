@@ -5,7 +5,7 @@ warmup: 10s
 duration: 8s
 drain: 3s
 deployment:
-  hosts: [ { id: here, cores: 2, memory: 25273MB } ]
+  hosts: [{ id: here, cores: 2, memory: 25273MB }]
   containers:
     - { role: validator, count: 1, nodes: 7, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
     - { role: business, count: 1, nodes: 1, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
@@ -18,10 +18,10 @@ crypto: { scheme: ed25519 }
 costs: costs.yaml
 runtime: { start: cold }
 workload:
-  client: { host: here, protocol: http }
+  client: { protocol: http, host: here }
   transactionSize: 250B
   accounts: { count: 30000 }
-  stages: [ { rate: 251/s, for: rest } ]
+  stages: [ { rate: 332/s, for: rest } ]
   mix:
     - { name: transfer, share: 9% }
     - { name: contract, share: 90%, size: 600B, cpu: 6us, reads: 6, writes: 4, hot: none }

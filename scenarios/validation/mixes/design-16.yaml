@@ -3,9 +3,9 @@ name: design-16
 seed: 16
 warmup: 18s
 duration: 18s
-drain: 3s
+drain: 0s
 deployment:
-  hosts: [ { id: here, cores: 2, memory: 25273MB } ]
+  hosts: [{ id: here, cores: 2, memory: 25273MB }]
   containers:
     - { role: validator, count: 4, nodes: 1, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
     - { role: business, count: 1, nodes: 1, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
@@ -17,10 +17,10 @@ crypto: { scheme: none }
 costs: costs.yaml
 runtime: { start: cold }
 workload:
-  client: { host: here, protocol: grpc }
+  client: { protocol: grpc, host: here }
   transactionSize: 250B
   accounts: { count: 30000 }
-  stages: [ { rate: 3382/s, for: rest } ]
+  stages: [ { rate: 3908/s, for: rest } ]
   mix:
     - { name: transfer, share: 49% }
     - { name: contract, share: 50%, size: 600B, cpu: 168us, reads: 6, writes: 1, hot: none }

@@ -9,8 +9,7 @@ namespace Aurigraph.CommandLine.Tests.Documentation;
 [Collection(nameof(ReferencePage))]
 public sealed class QuotedErrorsTests
 {
-    private static readonly IReadOnlyList<PredictedRow> Rows =
-        new LedgerFolder(RepositoryFolder.PathOf("scenarios/validation/live")).Rows();
+    private static readonly IReadOnlyList<PredictedRow> Rows = RowsOf("live");
 
     [Fact]
     public void The_readme_has_the_errors_of_the_validation_set()
@@ -55,28 +54,44 @@ public sealed class QuotedErrorsTests
         ]);
 
     [Fact]
-    public void The_manual_tests_finality_and_its_intervals_on_further_busy_designs()
-    {
-        IReadOnlyList<PredictedRow> busy = new LedgerFolder(RepositoryFolder.PathOf("scenarios/validation/busy")).Rows();
-        static bool IsClose(double? ratio) => ratio is >= 1 / 1.5 and <= 1.5;
-
+    public void The_manual_tests_finality_and_its_intervals_on_further_busy_designs() =>
         new ReferencePage("docs/trust/accuracy.md").HasPart("busy",
         [
-            "| figure | bias | worst error | within a factor of 1.5 | the same at the measured speed | inside the 90 % interval |",
-            "| --- | ---: | ---: | ---: | ---: | ---: |",
-            .. from metric in new[] { LedgerMetric.P50, LedgerMetric.P95 }
-               let error = ErrorOf(metric, busy)
-               let rows = busy.Select(r => r.Row).Where(row => row.Metric == metric.Path).ToList()
-               let blind = rows.Count(row => IsClose(row.Projected / row.Measured))
-               let corrected = rows.Count(row => IsClose(row.Corrected / row.Measured))
-               select Invariant($"| {metric.Words} | {Signed(error.Bias)} | {Signed(error.Worst)} | {blind} of {rows.Count} | ")
-                   + Invariant($"{corrected} of {rows.Count} | {error.Within(ErrorOf(metric, Rows))!.Inside} of {rows.Count} |"),
+            "| set | figure | bias | worst error | within a factor of 1.5 | the same at the measured speed | inside the 90 % interval |",
+            "| --- | --- | ---: | ---: | ---: | ---: | ---: |",
+            .. from set in (string[])["busy", "busy-2"]
+               from metric in (LedgerMetric[])[LedgerMetric.P50, LedgerMetric.P95]
+               select BusyLine(set, metric),
         ]);
+
+    [Fact]
+    public void The_manual_has_the_errors_of_mixes() => new ReferencePage("docs/trust/accuracy.md").HasPart("mixes",
+    [
+        "| figure | designs | mean error | bias | worst error | mean error at the measured speed | designs inside the 90 % interval |",
+        "| --- | ---: | ---: | ---: | ---: | ---: | ---: |",
+        .. from error in MetricError.Of(RowsOf("mixes"))
+           select Invariant($"{Line(error.Metric, "", RowsOf("mixes"))} {error.Within(ErrorOf(error.Metric, Rows))!.Inside} |"),
+    ]);
+
+    private static IReadOnlyList<PredictedRow> RowsOf(string set) =>
+        new LedgerFolder(RepositoryFolder.PathOf($"scenarios/validation/{set}")).Rows();
+
+    private static string BusyLine(string set, LedgerMetric metric)
+    {
+        static bool IsClose(double? ratio) => ratio is >= 1 / 1.5 and <= 1.5;
+        MetricError error = ErrorOf(metric, RowsOf(set));
+        MeasuredRow[] rows = [.. RowsOf(set).Select(r => r.Row).Where(row => row.Metric == metric.Path)];
+        int blind = rows.Count(row => IsClose(row.Projected / row.Measured));
+        int corrected = rows.Count(row => IsClose(row.Corrected / row.Measured));
+        return Invariant($"| `{set}` | {metric.Words} | {Signed(error.Bias)} | {Signed(error.Worst)} | {blind} of {rows.Length} | ")
+            + Invariant($"{corrected} of {rows.Length} | {error.Within(ErrorOf(metric, Rows))!.Inside} of {rows.Length} |");
     }
 
-    private static string Line(LedgerMetric metric, string kind, Func<MeasuredRow, bool> counts)
+    private static string Line(LedgerMetric metric, string kind, Func<MeasuredRow, bool> counts) =>
+        Line(metric, kind, [.. Rows.Where(r => counts(r.Row))]);
+
+    private static string Line(LedgerMetric metric, string kind, IReadOnlyList<PredictedRow> rows)
     {
-        PredictedRow[] rows = [.. Rows.Where(r => counts(r.Row))];
         MetricError blind = ErrorOf(metric, rows);
         return Invariant($"| {metric.Words}{kind} | {blind.Errors.Count} | {Percent(blind.MeanAbsolute)} | {Signed(blind.Bias)} | ")
             + $"{Signed(blind.Worst)} | {Mean(metric, [.. rows.Select(r => new PredictedRow(r.Row, r.Row.Corrected))])} |";

@@ -1,0 +1,24 @@
+schema: aurigraph.sim/1
+name: design-18
+seed: 18
+warmup: 16s
+duration: 10s
+drain: 3s
+deployment:
+  hosts: [{ id: here, cores: 2, memory: 25273MB }]
+  containers:
+    - { role: validator, count: 3, nodes: 1, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
+    - { role: business, count: 1, nodes: 1, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
+    - { role: slim, count: 1, nodes: 1, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
+network: { nic: 25Gbps, default: { latency: 10us }, local: { latency: 10us, bandwidth: 25Gbps } }
+consensus: { electionTimeout: 2s, heartbeat: 50ms, dissemination: parallel }
+batching: { maxDelay: 7ms }
+storage: { state: disk, cache: 8MB, writeBuffer: 8MB }
+crypto: { scheme: none }
+costs: costs.yaml
+runtime: { start: cold }
+workload:
+  client: { protocol: grpc, host: here }
+  transactionSize: 128B
+  accounts: { count: 300000 }
+  stages: [ { rate: 0/s, for: 4s }, { rate: 762/s, for: rest } ]
