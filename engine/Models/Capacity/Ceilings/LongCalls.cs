@@ -47,8 +47,12 @@ internal sealed record LongCalls(IReadOnlyList<TransactionKind> Kinds, double Tp
         // A guess: the bound is wrong by less than twice the rate, and less than half of the limit.
         if (Wait(share) > limit || (this with { Tps = 2 * Tps }).Wait(share) < limit / 2)
             return 0;
-        double longShare = Kinds.Where(kind => kind.CpuNs / 1e9 >= limit / 2).Sum(kind => kind.Share);
-        return Math.Min(WindowSecondsMax, Math.Ceiling(SeenMin / (meanTps * longShare)));
+        TransactionKind[] lengthy = [.. Kinds.Where(kind => kind.Share > 0 && kind.CpuNs / 1e9 >= limit / 2)];
+        double callsPerSecond = meanTps * lengthy.Sum(kind => kind.Share);
+        // A call that is shorter than the limit breaks it only if it has to wait for another, which is as likely as one is running.
+        double running = Math.Min(1, Tps * lengthy.Sum(kind => kind.Share * kind.CpuNs / 1e9));
+        double breaking = lengthy.Any(kind => kind.CpuNs / 1e9 >= limit) ? 1 : running;
+        return Math.Min(WindowSecondsMax, Math.Ceiling(SeenMin / (callsPerSecond * breaking)));
     }
 
     /// <summary>The wait and its cause as a clause. There is at least one kind.</summary>
