@@ -1,5 +1,6 @@
 using System.Diagnostics;
 using Aurigraph.Fuzzing.Cores;
+using Aurigraph.Measurement;
 using Aurigraph.Runs.Jobs;
 using Aurigraph.Scenarios;
 
@@ -144,6 +145,9 @@ public sealed record CampaignResult(long Seeds, double Seconds, double VirtualSe
     public Resumptions Resumptions { get; init; } = Resumptions.None;
 
     internal ApplicationCalls Calls { get; init; } = ApplicationCalls.None;
+
+    /// <summary>The same result, with warnings about the application as a whole.</summary>
+    public CampaignResult With(IReadOnlyList<Warning> warnings) => this with { Calls = Calls with { OfCampaign = warnings } };
 
     /// <summary>The completed share of a campaign with these limits, from 0 to 1.</summary>
     public double ShareOf(ulong first, ulong last, TimeSpan limit) =>

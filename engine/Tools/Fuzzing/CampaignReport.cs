@@ -1,4 +1,5 @@
 using System.Globalization;
+using Aurigraph.Measurement;
 using Aurigraph.Reports.Model;
 using Aurigraph.Reports.Workloads;
 using Aurigraph.Units;
@@ -34,8 +35,15 @@ public static class CampaignReport
         };
     }
 
-    private static IEnumerable<Fact> Calls(ApplicationCalls calls) =>
-        calls.Warnings.Select(w => new Fact("warning", $"{w.Code}: {w.Text}")).Concat(calls.Outcomes.Select(OutcomeWords.Line));
+    private static IEnumerable<Fact> Calls(ApplicationCalls calls)
+    {
+        foreach (Warning warning in calls.Warnings)
+            yield return new("warning", $"{warning.Code}: {warning.Text}");
+        foreach (KindOutcomes counts in calls.Outcomes)
+            yield return OutcomeWords.Line(counts);
+        if (calls.Changed > 0)
+            yield return new("changed", $"{Counted.Of(calls.Changed, "more call")} with another signer, kind, account, number or length");
+    }
 
     /// <summary>The speed, what was skipped, and the rare events that were reached.</summary>
     private static IEnumerable<Fact> Effort(CampaignResult result)

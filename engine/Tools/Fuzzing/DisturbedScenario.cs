@@ -11,12 +11,14 @@ public sealed class DisturbedScenario
 {
     private const int FaultsPerRun = 10;
     private const string FullDetail = "simulation.detail=full";
+    private const string ChangedCalls = "simulation.changedCalls=20%";
 
     /// <summary>Least time to recover from the last faults.</summary>
     private static readonly Duration Recovery = Duration.FromSeconds(30);
 
     private readonly LoadedScenario _scenario;
     private readonly string[] _overrides;
+    private readonly bool _changesCalls;
 
     /// <summary>Prepares a scenario.</summary>
     public DisturbedScenario(LoadedScenario scenario)
@@ -31,6 +33,7 @@ public sealed class DisturbedScenario
             WhyNotExecuted = ScenarioReader.Read(scenario.File, [.. overrides, FullDetail]).Errors is [var error, ..] ? error : null;
             if (WhyNotExecuted is null)
                 overrides.Add(FullDetail);
+            _changesCalls = WhyNotExecuted is null && experiment.Simulation.ChangedCalls is null;
         }
         _overrides = [.. overrides];
         Errors = Read(scenario.Experiment.Seed).Errors;
@@ -42,6 +45,10 @@ public sealed class DisturbedScenario
     /// <summary>What prevents random faults; usually empty.</summary>
     public IReadOnlyList<ScenarioError> Errors { get; }
 
-    /// <summary>Returns the scenario of a seed.</summary>
-    public ScenarioReading Read(ulong seed) => ScenarioReader.Read(_scenario.File, [.. _overrides, $"seed={seed}"]);
+    /// <summary>Returns the scenario of a seed. With odd seeds, clients also change calls of the user's application.</summary>
+    public ScenarioReading Read(ulong seed)
+    {
+        string[] changing = _changesCalls && seed % 2 == 1 ? [ChangedCalls] : [];
+        return ScenarioReader.Read(_scenario.File, [.. _overrides, .. changing, $"seed={seed}"]);
+    }
 }

@@ -32,17 +32,33 @@ public sealed record SeedRun(ulong Seed, string Scenario, Finding? Finding, Cove
 
     internal static SeedRun Execute(SeedJob job, CancellationToken cancellation)
     {
+        if (job.Experiment.Application is not { } application)
+            return Judge(job, cancellation, cancellation);
+        using var stop = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
+        using var guard = new CallGuard(stop.Cancel);
+        ExperimentDefinition guarded = job.Experiment with { Application = guard.Around(application) };
+        SeedRun run = Judge(job with { Experiment = guarded }, stop.Token, cancellation);
+        // Whatever else went wrong after the guard had ended a call may be its consequence.
+        return run with { Finding = guard.Finding ?? run.Finding };
+    }
+
+    /// <summary>Runs the job until <paramref name="stop"/>, and throws only for <paramref name="cancellation"/>.</summary>
+    private static SeedRun Judge(SeedJob job, CancellationToken stop, CancellationToken cancellation)
+    {
         var coverage = new Coverage();
         try
         {
-            CheckedRun run = SimulationRun.Examine(job.Experiment, coverage, cancellation);
+            CheckedRun run = SimulationRun.Examine(job.Experiment, coverage, stop);
             cancellation.ThrowIfCancellationRequested();
             Finding? finding = run.Violations is [var first, ..] ? new Finding(first) : null;
             TransactionMix? own = job.Experiment.Application is null ? null : job.Experiment.Workload.Mix;
             return new SeedRun(job.Seed, job.Scenario, finding, coverage, run.Length.Seconds)
             {
                 LongestWait = run.LongestWait,
-                Calls = new([.. run.Outcomes.Where(counts => own?.Has(counts.Kind) == true)], run.ApplicationFailure, job.Seed),
+                Calls = new([.. run.Outcomes.Where(counts => own?.Has(counts.Kind) == true)], run.ApplicationFailure, job.Seed)
+                {
+                    Changed = run.ChangedCalls,
+                },
             };
         }
         catch (Exception error) when (error is not OperationCanceledException)

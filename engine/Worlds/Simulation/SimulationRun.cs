@@ -1,6 +1,7 @@
 using Aurigraph.Experiment;
 using Aurigraph.Measurement;
 using Aurigraph.Simulation.Actors;
+using Aurigraph.Simulation.Ledgers;
 using Aurigraph.Simulation.Profiling;
 using Aurigraph.Simulation.Recording;
 using Aurigraph.Simulation.Threads;
@@ -67,9 +68,14 @@ public static class SimulationRun
         using var world = new SimulatedWorld(experiment, new Trace(), log);
         Run(world, null, cancellation);
         LossAudit.Run(world);
-        return new CheckedRun(
-            [.. world.Recorder.Safety.Violations], world.Kernel.Now - VirtualTime.Zero, world.Resumption?.LongestWait ?? 0,
-            world.Recorder.Outcomes.Figures(experiment.Workload.Mix), world.Full?.Application.Warning);
+        ApplicationAudit? calls = world.Full?.Application;
+        IReadOnlyList<KindOutcomes> outcomes = calls?.GeneratedOutcomes is { } generated
+            ? OutcomeRecorder.FiguresOf(generated, experiment.Workload.Mix) : world.Recorder.Outcomes.Figures(experiment.Workload.Mix);
+        return new CheckedRun([.. world.Recorder.Safety.Violations], world.Kernel.Now - VirtualTime.Zero,
+            world.Resumption?.LongestWait ?? 0, outcomes, calls?.Warning)
+        {
+            ChangedCalls = calls?.ChangedCalls ?? 0,
+        };
     }
 
     /// <summary>Runs an experiment and counts the work of its nodes.</summary>

@@ -45,6 +45,7 @@ internal static class FuzzCommand
     {
         Func<ulong, ScenarioReading> scenarioOf = RandomScenario.Read;
         Caveats caveats = Caveats.None;
+        IApplication? tested = null;
         if (file is not null)
         {
             if (request.IsCore)
@@ -54,8 +55,8 @@ internal static class FuzzCommand
             var disturbed = new DisturbedScenario(scenario);
             if (disturbed.Errors is { Count: > 0 } errors)
                 return Terminal.Refuse([.. errors.Select(e => e.ToString()), "No fault can be drawn for this scenario; nothing was run."]);
-            scenarioOf = disturbed.Read;
-            caveats = WithDoubts(Caveats.Of(scenario.Experiment), scenario.Experiment.Application);
+            (scenarioOf, tested) = (disturbed.Read, scenario.Experiment.Application);
+            caveats = WithDoubts(Caveats.Of(scenario.Experiment), tested);
             if (disturbed.WhyNotExecuted is { } why)
                 caveats = caveats.With(new Caveat("untested", $"The application's code was not run, as that needs full detail: {why}."));
         }
@@ -64,29 +65,37 @@ internal static class FuzzCommand
             if (application.Problems is [_, ..] problems)
                 return Terminal.Refuse([.. problems.Select(problem => $"aurigraph-sim: {problem}."), "Nothing was run."]);
             scenarioOf = seed => RandomScenario.ReadWith(application.Code.Name, seed);
-            caveats = WithDoubts(caveats, application.Code);
+            (caveats, tested) = (WithDoubts(caveats, application.Code), application.Code);
         }
-        return Run(scenarioOf, caveats, request, place, folder, json);
+        if (!IsWritable(folder))
+            return Terminal.Refuse($"aurigraph-sim: --out {folder}: this folder cannot be written; name another one. Nothing was run.");
+        using var interrupt = new Interrupt();
+        OwnState? state = tested is null ? null : new OwnState(tested);
+        CampaignResult result = RunSeeds(scenarioOf, request, place, interrupt.Token);
+        // After an interruption, seeds may still be running.
+        if (state is not null && !interrupt.Token.IsCancellationRequested)
+            result = result.With(state.Warnings());
+        int code = Publish(result, caveats, request, folder, json);
+        return code == ExitCode.Done && interrupt.Token.IsCancellationRequested ? ExitCode.Cancelled : code;
     }
 
     private static Caveats WithDoubts(Caveats caveats, IApplication? application) => application is null ? caveats
         : HostedApplication.Of(application).Doubts.Aggregate(caveats, (all, doubt) => all.With(new Caveat("warning", doubt)));
 
-    private static int Run(
-        Func<ulong, ScenarioReading> scenarioOf, Caveats caveats, FuzzRequest request, JobPlace place, string folder, bool json)
+    private static CampaignResult RunSeeds(
+        Func<ulong, ScenarioReading> scenarioOf, FuzzRequest request, JobPlace place, CancellationToken cancellation)
     {
-        if (!IsWritable(folder))
-            return Terminal.Refuse($"aurigraph-sim: --out {folder}: this folder cannot be written; name another one. Nothing was run.");
-        using var interrupt = new Interrupt();
-        CampaignResult result;
-        using (IProgressTask task = place.Display.Begin("fuzz"))
-        {
-            result = place.Run(runner => (request.IsCore ? Campaign.OfCores(runner) : new Campaign(scenarioOf, runner))
-                .Run(request.First, request.Last, request.Limit, Show, interrupt.Token));
+        using IProgressTask task = place.Display.Begin("fuzz");
+        return place.Run(runner => (request.IsCore ? Campaign.OfCores(runner) : new Campaign(scenarioOf, runner))
+            .Run(request.First, request.Last, request.Limit, Show, cancellation));
 
-            void Show(CampaignResult soFar) =>
-                task.Show(soFar.ShareOf(request.First, request.Last, request.Limit), CampaignReport.Progress(soFar));
-        }
+        void Show(CampaignResult soFar) =>
+            task.Show(soFar.ShareOf(request.First, request.Last, request.Limit), CampaignReport.Progress(soFar));
+    }
+
+    /// <summary>Saves the failing scenarios and prints the result. Returns the exit code.</summary>
+    private static int Publish(CampaignResult result, Caveats caveats, FuzzRequest request, string folder, bool json)
+    {
         IReadOnlyList<string> capsules;
         try
         {
@@ -104,9 +113,7 @@ internal static class FuzzCommand
             Terminal.Print(CampaignReport.Of(result, capsules, caveats));
         if (result.Failures.Count > 0)
             return ExitCode.Violation;
-        if (result is { Seeds: 0, Skipped: > 0 })
-            return ExitCode.Usage;
-        return interrupt.Token.IsCancellationRequested ? ExitCode.Cancelled : ExitCode.Done;
+        return result is { Seeds: 0, Skipped: > 0 } ? ExitCode.Usage : ExitCode.Done;
     }
 
     /// <summary>Checks in advance that the folder can be written or created, without creating it.</summary>

@@ -21,6 +21,8 @@ internal static class DetailChecks
     public static void Run(KeyValues root, ExperimentDefinition experiment, ReadContext context)
     {
         KeyValues? group = root.GetOr(ScenarioKeys.Simulation, null);
+        if (experiment.Simulation.ChangedCalls > 0 && WhyNoCallChanges(experiment) is { } lack)
+            context.Errors.Add(group!.At(SimulationKeys.ChangedCalls), group.PathOf(SimulationKeys.ChangedCalls), lack);
         if (experiment.Simulation.Detail == SimulationDetail.Full)
         {
             if (WhyNotFull(experiment) is { } why)
@@ -36,6 +38,10 @@ internal static class DetailChecks
                     "`simulation.detail: full`; set that, or use `jump`");
         }
     }
+
+    private static string? WhyNoCallChanges(ExperimentDefinition experiment) =>
+        experiment.Application is null ? "only the calls of your own application can be changed; set `application`, or remove the key"
+        : experiment.Simulation.Detail != SimulationDetail.Full ? NeedsFull : null;
 
     private static string? WhyNotFull(ExperimentDefinition experiment)
     {

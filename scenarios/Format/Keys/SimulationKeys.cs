@@ -27,8 +27,14 @@ internal static class SimulationKeys
     {
         DefaultNote = "0",
     };
+    public static readonly Key<double> ChangedCalls = new("changedCalls", Quantities.Probability,
+        "With `detail: full` and an `application`: the share of calls that clients change before they send them. They change the " +
+        "signer, the kind, the accounts, a number or the length of the data. `fuzz` sets this key for some seeds, unless you state it.")
+    {
+        DefaultNote = "0",
+    };
 
-    public static readonly GroupShape Group = new("the simulation group", Detail, SegmentSize, Irregular);
+    public static readonly GroupShape Group = new("the simulation group", Detail, SegmentSize, Irregular, ChangedCalls);
 
     /// <summary>The settings that a group describes; the defaults without a group.</summary>
     public static SimulationSettings Settings(KeyValues? group) => group is null ? SimulationSettings.Default
@@ -36,5 +42,6 @@ internal static class SimulationKeys
         {
             SegmentSize = group.GetOr(SegmentSize, SimulationSettings.Default.SegmentSize),
             Irregular = group.GetOr(Irregular, 0),
+            ChangedCalls = group.Has(ChangedCalls) ? group.Get(ChangedCalls) : null,
         };
 }

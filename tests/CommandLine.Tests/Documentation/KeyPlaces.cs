@@ -53,6 +53,7 @@ internal static class KeyPlaces
         ("workload.arrival(trace).", null, ["workload.arrival={ trace: FOLDER/load.csv }", "warmup=300ms", "duration=1s"]),
         ("workload.arrival(closed).", null, ["workload.arrival={ closed: { clients: 2, think: 5ms } }"]),
         ("workload.arrival(rates).", null, ["workload.arrival={ rates: [300, 200] }"]),
+        ("simulation.changedCalls", null, FullDetail),
         ("simulation.irregular", null, FullDetail),
         ("simulation.segmentSize", null, FullDetail),
         ("workload.mix[].", null, ["workload.mix=[ { name: a, share: 100% } ]", "workload.transactionSize=300B"]),

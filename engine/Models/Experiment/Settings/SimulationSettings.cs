@@ -18,6 +18,10 @@ public sealed record SimulationSettings(SimulationDetail Detail)
     /// <summary>In full detail: the share of transactions that are no plain payment, from 0 to 1.</summary>
     public double Irregular { get; init; }
 
+    /// <summary>In full detail: the share of an application's calls that clients change, from 0 to 1; null if it is not stated, which
+    /// means 0.</summary>
+    public double? ChangedCalls { get; init; }
+
     /// <summary>Roughly how many bytes of memory a run of an experiment needs in full detail.</summary>
     public static double FullBytesOf(ExperimentDefinition experiment)
     {

@@ -24,6 +24,14 @@ public sealed class OutcomeTally
             Add(counts);
     }
 
+    /// <summary>Counts one transaction of a <see cref="TransactionShape.Kind"/>.</summary>
+    public void Add(byte kind, TransferOutcome outcome)
+    {
+        int OneIf(TransferOutcome counted) => outcome == counted ? 1 : 0;
+        if (outcome != TransferOutcome.NoTransfer)
+            Add(new KindCounts(kind, OneIf(TransferOutcome.Applied), OneIf(TransferOutcome.Uncovered), OneIf(TransferOutcome.Invalid)));
+    }
+
     /// <summary>The counts by the name of their kind. Every kind of the load is listed. Other plain transfers are called
     /// <c>transfer</c>, and other calls <c>unknown</c>.</summary>
     /// <param name="mix">The kinds of the load; null if it has only plain transfers.</param>
@@ -71,13 +79,6 @@ public sealed class OutcomeTally
             return;
         }
         _kinds.Add(more);
-    }
-
-    private void Add(byte kind, TransferOutcome outcome)
-    {
-        int OneIf(TransferOutcome counted) => outcome == counted ? 1 : 0;
-        if (outcome != TransferOutcome.NoTransfer)
-            Add(new KindCounts(kind, OneIf(TransferOutcome.Applied), OneIf(TransferOutcome.Uncovered), OneIf(TransferOutcome.Invalid)));
     }
 
     /// <summary>The counts of one <see cref="TransactionShape.Kind"/>.</summary>

@@ -22,6 +22,9 @@ internal sealed class OutcomeRecorder
     }
 
     /// <summary>The counts so far; empty if nothing was executed.</summary>
-    public IReadOnlyList<KindOutcomes> Figures(TransactionMix? mix) => _counted == LogIndex.Zero ? []
-        : [.. _tally.ByName(mix).Select(kind => new KindOutcomes(kind.Key, kind.Value.Applied, kind.Value.Declined, kind.Value.Invalid))];
+    public IReadOnlyList<KindOutcomes> Figures(TransactionMix? mix) => _counted == LogIndex.Zero ? [] : FiguresOf(_tally, mix);
+
+    /// <summary>The counts of any tally.</summary>
+    public static IReadOnlyList<KindOutcomes> FiguresOf(OutcomeTally tally, TransactionMix? mix) =>
+        [.. tally.ByName(mix).Select(kind => new KindOutcomes(kind.Key, kind.Value.Applied, kind.Value.Declined, kind.Value.Invalid))];
 }

@@ -14,12 +14,11 @@ namespace Aurigraph.Simulation.Ledgers;
 /// application, it also finds the first call to which a node gives another result.</summary>
 /// <param name="experiment">The experiment.</param>
 /// <param name="note">Takes a violation.</param>
-internal sealed class ApplicationAudit(ExperimentDefinition experiment, Action<string?> note)
+/// <param name="rude">Knows which calls were changed; null if none was.</param>
+internal sealed class ApplicationAudit(ExperimentDefinition experiment, Action<string?> note, RudeClient? rude = null)
 {
     /// <summary>The name of the safety property.</summary>
     public const string Property = "application";
-
-    private const int ShownNumbersMax = 4;
 
     private readonly ScheduledApplication _versions =
         new(experiment.Application ?? new Payments(experiment.Workload.Mix), experiment.Schedule);
@@ -27,10 +26,21 @@ internal sealed class ApplicationAudit(ExperimentDefinition experiment, Action<s
 
     // For each entry, the effects of its executed calls, in their order.
     private readonly Dictionary<long, List<ulong>> _effects = [];
+    private readonly OutcomeTally _generated = new();
     private long _failures;
     private string? _firstFailure;
 
-    /// <summary>Says that the user's own application has thrown or has used an account that it did not name; null if it has not.</summary>
+    // From then on, balances may be so extreme that an ordinary call has good reason to throw.
+    private bool _hasChangedCallApplied;
+
+    /// <summary>The number of executed calls that a client had changed.</summary>
+    public long ChangedCalls { get; private set; }
+
+    /// <summary>What became of the other calls; null unless clients change calls.</summary>
+    public OutcomeTally? GeneratedOutcomes => rude is null ? null : _generated;
+
+    /// <summary>Says that the user's own application has thrown or has used an account that it did not name; null if it has not.
+    /// That is a right answer to a changed call, which therefore does not count.</summary>
     public Warning? Warning => experiment.Application is null || _firstFailure is null ? null : new(Warning.ApplicationFailed,
         $"{Counted.Of(_failures, "transaction")} failed in the application and changed nothing. The first was {_firstFailure}");
 
@@ -42,9 +52,14 @@ internal sealed class ApplicationAudit(ExperimentDefinition experiment, Action<s
     public TransferOutcome Execute(CallPlace place, ReadOnlySpan<byte> bytes, Func<int, long> read, Action<int, long> write)
     {
         long index = place.Entry;
+        string? change = rude?.ChangeOf(bytes);
         TransferOutcome outcome = !Call.TryRead(bytes, experiment.Workload.Accounts.Count, out Transaction call) ? TransferOutcome.Invalid
             : call.Kind == Call.DeploymentKind ? TransferOutcome.NoTransfer
-            : IsLeftOut(place, call) ? TransferOutcome.Invalid : Run(index, call, read);
+            : IsLeftOut(place, call) ? TransferOutcome.Invalid : Run(index, call, change, read);
+        if (change is null)
+            _generated.Add((byte)call.Kind, outcome);
+        else
+            (ChangedCalls, _hasChangedCallApplied) = (ChangedCalls + 1, _hasChangedCallApplied || outcome == TransferOutcome.Applied);
         ulong effect = (ulong)outcome;
         foreach (int account in outcome == TransferOutcome.Applied ? call.Writes : [])
         {
@@ -66,7 +81,7 @@ internal sealed class ApplicationAudit(ExperimentDefinition experiment, Action<s
             return null;
         Range range = new TransactionRanges(executed.Content.Span, executed.Size).ToArray()[position];
         string which = Call.TryRead(executed.Content.Span[range], long.MaxValue, out Transaction call)
-            ? Words(executed.Index.Value, call) : "no call";
+            ? Words(executed.Index.Value, call, rude?.ChangeOf(executed.Content.Span[range])) : "no call";
         return $"{Property}: {executed.Node} gets another result than the plain model for transaction {position + 1} of entry "
             + $"{executed.Index}, {which}. Execute must depend only on the transaction and its accounts: not on a clock, on random "
             + "numbers or on state of its own";
@@ -75,32 +90,34 @@ internal sealed class ApplicationAudit(ExperimentDefinition experiment, Action<s
     private bool IsLeftOut(CallPlace place, in Transaction call) =>
         experiment.Application is not null && (_versions.Skips(place) || call.Kind >= _versions.At(place.Entry).Kinds.Count);
 
-    private TransferOutcome Run(long index, in Transaction call, Func<int, long> read)
+    private TransferOutcome Run(long index, in Transaction call, string? change, Func<int, long> read)
     {
         int[] accounts = [.. call.Writes, .. call.Reads];
         long[] values = [.. accounts.Select(read)];
         values.CopyTo(_before.Open(call));
         values.CopyTo(_after.Open(call));
         if (_after.Run(_versions.At(index), call))
-            return Check(index, call);
+            return Check(index, call, change);
         if (_after.Failure is not { } failure)
             return TransferOutcome.Uncovered;
+        if (change is not null || _hasChangedCallApplied)
+            return TransferOutcome.Invalid;
         _failures++;
-        _firstFailure ??= $"{Words(index, call)} in entry {index}: {failure.GetType().Name}: {failure.Message}";
+        _firstFailure ??= $"{Words(index, call, change)} in entry {index}: {failure.GetType().Name}: {failure.Message}";
         return TransferOutcome.Invalid;
     }
 
     /// <summary>Nodes survive a call that breaks <see cref="IApplication.KeepsTotal"/>, but it is still a bug.</summary>
-    private TransferOutcome Check(long index, in Transaction call)
+    private TransferOutcome Check(long index, in Transaction call, string? change)
     {
         string? wrongTotal = !_versions.At(index).KeepsTotal || _after.Total == _before.Total ? null
-            : $"{Property}: {Words(index, call)} in entry {index} changes the total by {_after.Total - _before.Total}, although "
-                + $"{nameof(IApplication.KeepsTotal)} is true";
-        note(BrokenInvariant(index, call) ?? wrongTotal);
+            : $"{Property}: {Words(index, call, change)} in entry {index} changes the total by {_after.Total - _before.Total}, "
+                + $"although {nameof(IApplication.KeepsTotal)} is true";
+        note(BrokenInvariant(index, call, change) ?? wrongTotal);
         return wrongTotal is null ? TransferOutcome.Applied : TransferOutcome.Invalid;
     }
 
-    private string? BrokenInvariant(long index, in Transaction call)
+    private string? BrokenInvariant(long index, in Transaction call, string? change)
     {
         string how = "is broken";
         try
@@ -112,17 +129,12 @@ internal sealed class ApplicationAudit(ExperimentDefinition experiment, Action<s
         {
             how = $"throws {thrown.GetType().Name} ({thrown.Message})";
         }
-        IEnumerable<string> changes = call.Writes.ToArray().Distinct().Select(a => $"account {a} from {_before[a]} to {_after[a]}");
-        return $"{Property}: the invariant of {_versions.At(index).Name} {how} after {Words(index, call)} in entry {index}, "
+        IEnumerable<string> changes = call.Writes.ToArray().Distinct().Where(a => _before[a] != _after[a])
+            .Select(a => $"account {a} from {_before[a]} to {_after[a]}");
+        return $"{Property}: the invariant of {_versions.At(index).Name} {how} after {Words(index, call, change)} in entry {index}, "
             + "which changes " + string.Join(", ", changes.DefaultIfEmpty("nothing"));
     }
 
-    private string Words(long index, in Transaction call)
-    {
-        long[] numbers = new long[Math.Min(ShownNumbersMax, call.Data.Length / sizeof(long))];
-        for (int i = 0; i < numbers.Length; i++)
-            numbers[i] = call.Number(i);
-        return $"`{_versions.At(index).Kinds.ElementAtOrDefault(call.Kind)}` (writes [{string.Join(", ", call.Writes.ToArray())}], "
-            + $"reads [{string.Join(", ", call.Reads.ToArray())}], numbers [{string.Join(", ", numbers)}])";
-    }
+    private string Words(long index, in Transaction call, string? change) =>
+        $"{CallWords.Kind(_versions.At(index), call)}{(change is null ? "" : $" with {change}")} {CallWords.Content(call)}";
 }

@@ -13,7 +13,8 @@ namespace Aurigraph.Simulation.Ledgers;
 /// The share <c>simulation.irregular</c> is of the kinds that a ledger must skip, refuse or treat specially.</summary>
 /// <param name="experiment">Defines the size of transactions and the accounts.</param>
 /// <param name="draws">The source of randomness.</param>
-internal sealed class DrawnTransactions(ExperimentDefinition experiment, SeededGenerator draws)
+/// <param name="rude">Changes some calls; null if none is changed.</param>
+internal sealed class DrawnTransactions(ExperimentDefinition experiment, SeededGenerator draws, RudeClient? rude = null)
 {
     private const long AmountMax = 100;
     private const int RememberedMax = 500;
@@ -111,11 +112,17 @@ internal sealed class DrawnTransactions(ExperimentDefinition experiment, SeededG
         // About half of the accounts are below their initial balance, so with that minimum the order of reads and writes matters.
         long amount = kind == Irregularity.LargeAmount ? draws.NextInt64(2 * LedgerSetup.InitialBalance) : 1 + draws.NextInt64(AmountMax);
         mix.Draw(payer, (kind == Irregularity.Invalid ? -amount : amount, IsIrregular() ? LedgerSetup.InitialBalance : 0));
-        byte[] transaction = new byte[mix.Length];
-        mix.Write(transaction, nonce);
+        byte[] transaction = rude?.Replace(mix.Drawn, nonce) ?? Encoded(mix, nonce);
         if (kind == Irregularity.Forged && _mayForge)
             MarkedSignatures.Forge(transaction);
         Remember(_earlierOfMix, transaction);
+        return transaction;
+    }
+
+    private static byte[] Encoded(MixSource mix, ulong nonce)
+    {
+        byte[] transaction = new byte[mix.Length];
+        mix.Write(transaction, nonce);
         return transaction;
     }
 

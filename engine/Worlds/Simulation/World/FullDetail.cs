@@ -30,8 +30,9 @@ internal sealed class FullDetail
     {
         (_world, Actors) = (world, actors);
         _draws = new SeededGenerator(Experiment.Seed).Derive("full detail");
-        _transactions = new DrawnTransactions(Experiment, _draws.Derive("transactions"));
-        Application = new ApplicationAudit(Experiment, Note);
+        var rude = RudeClient.Of(Experiment, _draws.Derive("changed calls"));
+        _transactions = new DrawnTransactions(Experiment, _draws.Derive("transactions"), rude);
+        Application = new ApplicationAudit(Experiment, Note, rude);
         Ledger = new LedgerAudit(Kernel, Experiment, Note, Application);
         _readiness = new ReadinessAudit(world, Note);
         Kernel.Post(_readiness);
