@@ -80,6 +80,7 @@ public sealed class DocumentedDefaultTests : IDisposable
         "deployment.hosts[].disk.readIops", "deployment.hosts[].disk.readLatency", "deployment.hosts[].disk.queueDepth",
         "costs.diskReadBandwidth", "costs.stateBytesPerTransaction", "workload.retry.timeout", "faults[].until",
         "faults[](crash).restartAfter", "faults[](link).latency", "faults[](link).loss", "faults[](link).bandwidth", "storage.readAhead",
+        "simulation.changedCalls",
     ];
 
     private readonly ScenarioFolder _folder = new();
