@@ -57,12 +57,18 @@ internal sealed partial class MutableProject
             SyntaxTree tree = _trees.GetValueOrDefault(edits.Key) ?? throw Outdated(mutant, $"{_project} has no file {edits.Key}");
             changed = changed.ReplaceSyntaxTree(tree, Parse(Edited(tree.ToString(), mutant, edits), tree.FilePath));
         }
-        using var image = new MemoryStream();
-        EmitResult result = changed.Emit(image);
-        return result.Success
-            ? image.ToArray()
-            : throw Outdated(mutant,
-                "it does not compile: " + string.Join("; ", result.Diagnostics.Where(d => d.Severity == DiagnosticSeverity.Error).Take(3)));
+        return Emit(changed, errors => Outdated(mutant, $"it does not compile: {errors}"));
+    }
+
+    /// <summary>Compiles the project with every file rewritten.</summary>
+    /// <param name="rewrite">Returns the new root of the file that a model describes.</param>
+    /// <exception cref="InvalidOperationException">The result does not compile.</exception>
+    public byte[] Compile(Func<SemanticModel, SyntaxNode> rewrite)
+    {
+        CSharpCompilation changed = _compilation;
+        foreach (SyntaxTree tree in _trees.Values)
+            changed = changed.ReplaceSyntaxTree(tree, tree.WithRootAndOptions(rewrite(_compilation.GetSemanticModel(tree)), Parsing));
+        return Emit(changed, errors => new InvalidOperationException($"The rewritten {_project} does not compile: {errors}"));
     }
 
     /// <summary>Returns the text of a file after a mutant's changes to it.</summary>
@@ -71,6 +77,15 @@ internal sealed partial class MutableProject
         edits.Aggregate(source, (text, edit) => Apply(mutant, text, edit));
 
     private IEnumerable<Edit> EditsOf(Mutant mutant) => mutant.Edits.Where(e => (e.Project ?? mutant.Project) == _project);
+
+    private static byte[] Emit(CSharpCompilation compilation, Func<string, Exception> failure)
+    {
+        const int ErrorsShown = 10;
+        using var image = new MemoryStream();
+        EmitResult result = compilation.Emit(image);
+        return result.Success ? image.ToArray()
+            : throw failure(string.Join("; ", result.Diagnostics.Where(d => d.Severity == DiagnosticSeverity.Error).Take(ErrorsShown)));
+    }
 
     private static string Apply(Mutant mutant, string text, Edit edit)
     {

@@ -11,14 +11,21 @@ internal sealed class MutantContext(IReadOnlyDictionary<string, byte[]> mutated)
     /// found.</summary>
     public Func<ulong, string?> Trial(Type trial)
     {
-        Type own = LoadFromAssemblyName(trial.Assembly.GetName()).GetType(trial.FullName!, throwOnError: true)!;
-        Func<ulong, string?> run = own.GetMethod("Run", BindingFlags.Public | BindingFlags.Static)!.CreateDelegate<Func<ulong, string?>>();
+        Func<ulong, string?> run = Entry<Func<ulong, string?>>(trial);
         return seed =>
         {
             // Akka finds the scheduler, dispatcher and mailbox by name.
             using (EnterContextualReflection())
                 return run(seed);
         };
+    }
+
+    /// <summary>Loads a trial into this context, and returns its method <c>Run</c>.</summary>
+    public TRun Entry<TRun>(Type trial)
+        where TRun : Delegate
+    {
+        Type own = LoadFromAssemblyName(trial.Assembly.GetName()).GetType(trial.FullName!, throwOnError: true)!;
+        return own.GetMethod("Run", BindingFlags.Public | BindingFlags.Static)!.CreateDelegate<TRun>();
     }
 
     /// <inheritdoc/>
