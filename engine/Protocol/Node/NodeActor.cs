@@ -33,7 +33,7 @@ internal sealed class NodeActor : UntypedActor
             link.Batching = batching;
             var mempool = new Mempool(settings.Origin);
             link.Mempool = mempool;
-            var version = new VersionWait(() => peers?.Agreement?.AllowsCalls ?? true);
+            var version = new VersionWait(() => peers?.Agreement?.AllowsCalls ?? true, settings.Constants);
             link.Admission = Context.ActorOf(
                 Actors.Of(() => new AdmissionActor(settings, ports, mempool, batching) { Version = version }), "admission");
         }

@@ -6,6 +6,7 @@ using Aurigraph.Node.Ledger;
 using Aurigraph.Node.Membership;
 using Aurigraph.Node.Wire;
 using Aurigraph.Ordering;
+using Aurigraph.Ordering.Snapshots;
 using Aurigraph.Units;
 
 namespace Aurigraph.Node;
@@ -56,6 +57,9 @@ public sealed record NodeSettings
 
     /// <summary>The largest messages. A node that sends a larger one stops.</summary>
     public FrameLimits Frames { get; init; } = FrameLimits.Default;
+
+    /// <summary>The constants that a simulation has lowered. They must be the same on all nodes.</summary>
+    public NodeConstants Constants { get; init; } = NodeConstants.Usual;
 
     /// <summary>Settings for versions, histories and archives.</summary>
     public PeerSettings Peers { get; init; } = new();
@@ -163,13 +167,18 @@ public sealed record NodeSettings
         MaxInFlight = Replica.MaxInFlight,
         Heartbeat = Replica.Heartbeat,
         Slowdown = Slowdown,
+        Constants = Constants,
         Verify = Origin.Signed ? Replica.Verify : null,
         ContainerSlot = Replica.ContainerSlot,
         ContainerSlots = Replica.ContainerSlots,
     };
 
     /// <summary>The bytes that fill a message of the committed stream.</summary>
-    internal ByteCount StreamPartOf(NodeId subscriber) => CommittedStream.Part(subscriber.Role, ObserverWindow);
+    internal ByteCount StreamPartOf(NodeId subscriber) =>
+        new(Constants.Of(NodeConstant.StreamPartBytes, CommittedStream.Part(subscriber.Role, ObserverWindow).Bytes));
+
+    /// <summary>The bytes in a part of a snapshot.</summary>
+    internal long SnapshotPartBytes => Constants.Of(NodeConstant.SnapshotPartBytes, SnapshotPart.BytesMax);
 
     /// <summary>Returns the options of the consensus core.</summary>
     /// <param name="generator">The random number generator of the node and its incarnation.</param>

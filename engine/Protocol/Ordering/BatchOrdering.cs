@@ -199,7 +199,7 @@ public sealed class BatchOrdering
         _applied.Advance(entry);
         if (entry.Payload is not BatchPayload { Reference: var reference })
             return;
-        _bodies.Release(reference.Id);
+        _bodies.Applied(reference.Id);
         _carried?.Applied(entry);
         if (_gate.IsWaiting)
             _gate.Retry(now);

@@ -31,7 +31,10 @@ public sealed record OrderingSettings
     public required ByteCount BodyBudget { get; init; }
 
     /// <summary>With dissemination through the leader: bytes of applied bodies that the log in memory may still hold.</summary>
-    public ByteCount CarriedBytes { get; init; } = new(2_000_000);
+    public ByteCount CarriedBytes { get => new(Constants.Of(NodeConstant.CarriedBodyBytes, field.Bytes)); init; } = new(2_000_000);
+
+    /// <summary>The constants that a simulation has lowered.</summary>
+    public NodeConstants Constants { get; init; } = NodeConstants.Usual;
 
     /// <summary>A body of at most this size is written together with its entry; 0 if every body gets a write of its own.</summary>
     public ByteCount SmallBody { get; init; }

@@ -1,5 +1,6 @@
 using System.Diagnostics;
 using Aurigraph.Fuzzing.Cores;
+using Aurigraph.Fuzzing.Drawing;
 using Aurigraph.Measurement;
 using Aurigraph.Runs.Jobs;
 using Aurigraph.Scenarios;
@@ -15,8 +16,8 @@ public sealed class Campaign
     private readonly SortedDictionary<string, SortedList<ulong, SeedRun>> _failures = new(StringComparer.Ordinal);
     private readonly Stopwatch _watch = new();
     private readonly SortedList<ulong, string> _skipped = [];
+    private readonly List<ulong> _seeds = [];
     private ulong? _next;
-    private long _seeds;
     private double _virtualSeconds;
     private Resumptions _resumptions = Resumptions.None;
     private ApplicationCalls _calls = ApplicationCalls.None;
@@ -37,6 +38,9 @@ public sealed class Campaign
     }
 
     private Campaign(Func<ulong, Draw> draw, IJobRunner runner) => (_draw, _runner) = (draw, runner);
+
+    /// <summary>The features that the scenarios of the seeds have; null if they are not drawn.</summary>
+    public FeatureSpace? Features { get; init; }
 
     /// <summary>Creates a campaign of consensus cores alone. See <see cref="WatchedCores"/>.</summary>
     public static Campaign OfCores(IJobRunner runner) => new(seed => new Draw(new CoreJob(seed)), runner);
@@ -61,7 +65,7 @@ public sealed class Campaign
                 while (running.Count < _runner.Slots && HasTime(limit) && Next(last) is { } seed)
                     running.Add(Task.Run(() => AttemptAsync(seed, stop.Token), stop.Token));
                 if (running.Count == 0)
-                    return Result();
+                    return FinalResult();
                 Task<Attempt> ended = Task.WhenAny(running).GetAwaiter().GetResult();
                 running.Remove(ended);
                 Attempt attempt = ended.GetAwaiter().GetResult();
@@ -74,7 +78,7 @@ public sealed class Campaign
         }
         catch (OperationCanceledException) when (cancellation.IsCancellationRequested)
         {
-            return Result(); // The seeds in progress do not count.
+            return FinalResult(); // The seeds in progress do not count.
         }
         finally
         {
@@ -103,7 +107,7 @@ public sealed class Campaign
 
     private void Add(SeedRun run)
     {
-        _seeds++;
+        _seeds.Add(run.Seed);
         _virtualSeconds += run.VirtualSeconds;
         _coverage.Add(run.Coverage);
         _resumptions = _resumptions.With(run);
@@ -115,7 +119,10 @@ public sealed class Campaign
         alike.Add(run.Seed, run);
     }
 
-    private CampaignResult Result() => new(_seeds, _watch.Elapsed.TotalSeconds, _virtualSeconds, _coverage,
+    private CampaignResult FinalResult() =>
+        Result() with { Pairs = Features is null ? null : new FeaturePairs(Features.Pairs, Features.NeverMetIn(_seeds)) };
+
+    private CampaignResult Result() => new(_seeds.Count, _watch.Elapsed.TotalSeconds, _virtualSeconds, _coverage,
         [.. _failures.Values.Select(f => new Failure(f.Values[0], [.. f.Keys])).OrderByDescending(f => f.Seeds.Count)],
         _skipped.Count, _skipped.Values.FirstOrDefault())
     {
@@ -144,15 +151,27 @@ public sealed record CampaignResult(long Seeds, double Seconds, double VirtualSe
     /// <summary>How soon commits resumed.</summary>
     public Resumptions Resumptions { get; init; } = Resumptions.None;
 
+    /// <summary>Which features have met; null if none are drawn, and while the campaign runs.</summary>
+    public FeaturePairs? Pairs { get; init; }
+
+    /// <summary>The first call of a <see cref="CallSample"/> on which two processes differ; null if there is none.</summary>
+    public Finding? BetweenProcesses { get; init; }
+
     internal ApplicationCalls Calls { get; init; } = ApplicationCalls.None;
 
     /// <summary>The same result, with warnings about the application as a whole.</summary>
-    public CampaignResult With(IReadOnlyList<Warning> warnings) => this with { Calls = Calls with { OfCampaign = warnings } };
+    public CampaignResult With(IReadOnlyList<Warning> warnings) =>
+        this with { Calls = Calls with { OfCampaign = [.. Calls.OfCampaign, .. warnings] } };
 
     /// <summary>The completed share of a campaign with these limits, from 0 to 1.</summary>
     public double ShareOf(ulong first, ulong last, TimeSpan limit) =>
         limit < TimeSpan.Zero ? (Seeds + Skipped) / ((double)(last - first) + 1) : Math.Min(1, Seconds / limit.TotalSeconds);
 }
+
+/// <summary>The pairs of features in a campaign.</summary>
+/// <param name="Possible">How many pairs one scenario can have.</param>
+/// <param name="NeverMet">The names of those that no seed had.</param>
+public sealed record FeaturePairs(int Possible, IReadOnlyList<string> NeverMet);
 
 /// <summary>Seeds that fail in the same way.</summary>
 /// <param name="First">The run of the lowest seed.</param>

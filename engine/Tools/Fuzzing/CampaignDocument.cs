@@ -29,6 +29,18 @@ public static class CampaignDocument
             },
             ["coverage"] = new JsonObject(result.Coverage.Counts.Select(c => KeyValuePair.Create(c.Key, (JsonNode?)c.Value))),
         };
+        if (result.BetweenProcesses is { } difference)
+        {
+            document["failures"]!.AsArray().Add(new JsonObject
+            {
+                ["property"] = difference.Property,
+                ["message"] = difference.Message,
+                ["seeds"] = new JsonArray(),
+                ["scenario"] = null,
+            });
+        }
+        if (result.Pairs is { } pairs)
+            document["pairsNeverMet"] = new JsonArray([.. pairs.NeverMet.Select(pair => (JsonNode)pair)]);
         if (result.Calls is { Outcomes.Count: > 0 } calls)
         {
             document["outcomes"] = new JsonObject(

@@ -10,6 +10,7 @@ namespace Aurigraph.Fuzzing;
 public static class CampaignReport
 {
     private const int SeedsShown = 8;
+    private const int PairsShown = 4;
     private const int EventsPerLine = 4;
     private const int NameWidth = 10;
 
@@ -25,12 +26,15 @@ public static class CampaignReport
     {
         int failed = result.Failures.Sum(f => f.Seeds.Count);
         string outcome = failed == 0 ? "none failed" : $"{failed} failed in {Counted.Of(result.Failures.Count, "way")}";
+        if (result.BetweenProcesses is not null)
+            outcome += ", but the application differs between processes";
         return new Report("campaign", $"{Counted.Of(result.Seeds, "seed")}: {outcome}.", caveats)
         {
             Body =
             [
                 new Facts([.. Calls(result.Calls), .. Effort(result)]) { NameWidth = NameWidth },
                 .. result.Failures.Select((failure, i) => Described(failure, capsules.ElementAtOrDefault(i))),
+                .. result.BetweenProcesses is { } difference ? [new Heading($"FAILURE     {difference.Message}")] : Array.Empty<Heading>(),
             ],
         };
     }
@@ -58,6 +62,18 @@ public static class CampaignReport
             yield return new(line == 0 ? "covered" : "", string.Join(", ", counts));
         foreach ((int line, string[] paths) in result.Coverage.Missed.Chunk(EventsPerLine).Index())
             yield return new(line == 0 ? "missed" : "", string.Join(", ", paths));
+        if (result.Pairs is { } pairs)
+            yield return new("features", Meetings(pairs));
+        if (result.VirtualSeconds > 0)
+            yield return new("not run", "sockets, TLS, HTTP, gRPC, signatures, RocksDB, LevelDB and other services; they run only live");
+    }
+
+    private static string Meetings(FeaturePairs pairs)
+    {
+        if (pairs.NeverMet.Count == 0)
+            return $"all {pairs.Possible} pairs have met";
+        string more = pairs.NeverMet.Count > PairsShown ? ", ... (--json lists all)" : "";
+        return $"{pairs.NeverMet.Count} of {pairs.Possible} pairs never met: {string.Join(", ", pairs.NeverMet.Take(PairsShown))}{more}";
     }
 
     private static string Recovery(Resumptions waits, long seeds)

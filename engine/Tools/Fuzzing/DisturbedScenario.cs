@@ -25,7 +25,8 @@ public sealed class DisturbedScenario
     {
         _scenario = scenario;
         ExperimentDefinition experiment = scenario.Experiment;
-        List<string> overrides = [.. scenario.Overrides, "safety.liveness=on", $"drain={Duration.Max(experiment.Drain, Recovery)}"];
+        List<string> overrides =
+            [.. scenario.Overrides, "safety.liveness=on", "simulation.closing=true", $"drain={Duration.Max(experiment.Drain, Recovery)}"];
         if (experiment.Faults.Count == 0)
             overrides.Add($"chaos={{ every: {Duration.Max(experiment.LoadTime / FaultsPerRun, Duration.FromMilliseconds(1))} }}");
         if (experiment.Application is not null)

@@ -12,35 +12,32 @@ public static class RandomScenario
     // A store rewrites an account many times for each transfer, so accounts of this size leave a backlog of minutes.
     private const long HugeAccountBytes = 50_000;
     private const int HugeAccountDrains = 4;
-    private const double QueryingShare = 0.06;
 
     /// <summary>Draws and reads the scenario of a seed, for a simulation.</summary>
-    public static ScenarioReading Read(ulong seed) => Read(seed, isLive: false, mayBeFull: true);
+    public static ScenarioReading Read(ulong seed) => Read(seed, FeatureSpace.Simulated);
 
     /// <summary>Draws and reads a scenario in full detail that selects a user's application by its name.</summary>
-    public static ScenarioReading ReadWith(string application, ulong seed) => Read(seed, isLive: false, mayBeFull: true, application);
-
-    /// <summary>Draws and reads the scenario that a seed has without full detail.</summary>
-    internal static ScenarioReading ReadSizes(ulong seed) => Read(seed, isLive: false, mayBeFull: false);
+    public static ScenarioReading ReadWith(string application, ulong seed) => Read(seed, FeatureSpace.OfApplications, application);
 
     /// <summary>Draws and reads a scenario for real processes on two cores, with 6 s of load. Its windows and backlogs have full
     /// size.</summary>
-    public static ScenarioReading ReadLive(ulong seed) => Read(seed, isLive: true, mayBeFull: false);
+    public static ScenarioReading ReadLive(ulong seed) => Read(seed, FeatureSpace.Live);
 
     private static bool HasHugeAccounts(ExperimentDefinition experiment) =>
         experiment.Storage.IsOnDisk && experiment.Storage.DataSize.Bytes / experiment.Workload.Accounts.Count >= HugeAccountBytes;
 
-    private static ScenarioReading Read(ulong seed, bool isLive, bool mayBeFull, string? application = null)
+    private static ScenarioReading Read(ulong seed, FeatureSpace space, string? application = null)
     {
-        Swarm swarm = application is null ? new Swarm(seed) : ApplicationOutline.SwarmFor(seed);
-        var outline = new Outline(swarm, isLive, mayBeFull);
+        var swarm = new Swarm(seed);
+        var outline = new Outline(swarm, space, seed);
+        bool isLive = outline.IsLive;
         swarm.Always("schema", "aurigraph.sim/1");
         swarm.Always("name", $"seed-{seed}");
         swarm.Always("seed", seed);
         if (application is not null)
         {
             swarm.Always("application", application);
-            swarm.Always("simulation.changedCalls", 0, 0.05, 0.2, 0.5);
+            swarm.Always("simulation.changedCalls", 0, 0.05, 0.2, 0.5, 0.5);
         }
         swarm.Always("warmup", "0s");
         swarm.Always("duration", $"{outline.LoadMs}ms");
@@ -57,12 +54,14 @@ public static class RandomScenario
         if (!isLive && HasHugeAccounts(settings.Experiment))
             swarm.Keys.Set("drain", $"{HugeAccountDrains * drainMs}ms");
 
-        if (!isLive && !outline.IsBusy && settings.Experiment.Workload.Closed is null && swarm.Chance("has queries", QueryingShare))
+        if (outline.Has(Feature.Queries))
             swarm.Always("workload.queries.perTransaction", 0.2, 2, 10);
         var faults = new DrawnFaults(swarm, outline);
         faults.DrawPlanned();
         swarm.Always("safety.liveness", "on");
-        if (outline.HasStraggler || outline.IsBusy)
+        if (!isLive)
+            swarm.Always("simulation.closing", true);
+        if (outline.Has(Feature.Straggler))
             return ReadKeys();
         string planned = swarm.Keys.ToYaml();
         faults.DrawChaos();

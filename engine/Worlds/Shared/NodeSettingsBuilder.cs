@@ -22,11 +22,18 @@ public sealed class NodeSettingsBuilder
     private readonly ByteCount _observerWindow;
     private readonly ByteCount _batchBytes;
     private readonly FrameLimits _frames;
+    private readonly NodeConstants _constants;
 
     /// <summary>Prepares the settings for one experiment.</summary>
     public NodeSettingsBuilder(ExperimentDefinition experiment)
+        : this(experiment, NodeConstants.Usual)
     {
-        _experiment = experiment;
+    }
+
+    /// <summary>The same for a simulation, which may lower constants.</summary>
+    internal NodeSettingsBuilder(ExperimentDefinition experiment, NodeConstants constants)
+    {
+        (_experiment, _constants) = (experiment, constants);
         Deployment deployment = experiment.Deployment;
         _validators = [.. deployment.Nodes(NodeRole.Validator)];
         _streamMap = StreamPaths.Of(experiment);
@@ -63,7 +70,9 @@ public sealed class NodeSettingsBuilder
         Parent = _parents.GetValueOrDefault(container.Nodes[index]),
         Children = [.. _children[container.Nodes[index]]],
         Slowdown = _experiment.Live.Slowdown,
-        CheckpointInterval = whole?.Interval ?? StoreModel.CheckpointInterval * _experiment.Live.Slowdown,
+        Constants = _constants,
+        CheckpointInterval =
+            whole?.Interval ?? _constants.Of(NodeConstant.CheckpointIntervalMs, StoreModel.CheckpointInterval) * _experiment.Live.Slowdown,
         WholeCheckpointEntries = whole?.Entries,
         ObserverDelay = _experiment.Observers.MaxDelay,
         ObserverWindow = _observerWindow,
@@ -89,7 +98,7 @@ public sealed class NodeSettingsBuilder
         CatchUpEntries = LoadWindows.CatchUpEntries(container),
         MaxInFlight = _experiment.Mempool.InFlightScope == InFlightScope.Leader ? _experiment.Mempool.MaxInFlight : 0,
         BodyBudget = _window * Math.Max(1, _origins.Count),
-        SmallBody = new ByteCount(Granularity.SmallBodyBytes),
+        SmallBody = new ByteCount(_constants.Of(NodeConstant.SmallBodyBytes, Granularity.SmallBodyBytes)),
         GathersInbox = _experiment.Costs.Node.IsStated,
         Verify = _experiment.Crypto.Verify,
         ContainerSlot = index,

@@ -162,19 +162,34 @@ public static class SimulationRun
 
     private static bool Drain(SimulatedWorld world, CancellationToken cancellation)
     {
-        VirtualTime limit = world.Window.End + world.Experiment.Drain;
         foreach (SimulatedNode node in world.Nodes)
             node.EndLoad();
+        do
+        {
+            if (!Settle(world, cancellation))
+                return false;
+        }
+        while (world.Closing is { } closing && IsSettled(world) && closing.TakeStep());
+        return true;
+    }
+
+    /// <summary>Runs until the world has settled, but at most for the time of a drain.</summary>
+    private static bool Settle(SimulatedWorld world, CancellationToken cancellation)
+    {
+        VirtualTime limit = world.Kernel.Now + world.Experiment.Drain;
         // Nodes admit what they have just read, so that it counts as in flight.
         if (!Advance(world, world.Kernel.Now, cancellation))
             return false;
-        while ((!world.IsQuiet || world.Faults.AreMembersChanging) && world.Kernel.Now < limit)
+        while (!IsSettled(world) && world.Kernel.Now < limit)
         {
             if (!Advance(world, VirtualTime.Min(world.Kernel.Now + Step, limit), cancellation))
                 return false;
         }
         return true;
     }
+
+    private static bool IsSettled(SimulatedWorld world) => (world.Closing is null || world.Faults.AreOver)
+        && (world.Closing is { AwaitsOperator: true } || (world.IsQuiet && !world.Faults.AreMembersChanging));
 
     /// <summary>Runs until an instant and checks the hardware. False when the run was cancelled or broke a safety property; the run then
     /// ends.</summary>

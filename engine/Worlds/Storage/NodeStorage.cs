@@ -7,13 +7,14 @@ using Aurigraph.Storage.Archives;
 using Aurigraph.Storage.Folders;
 using Aurigraph.Storage.Logs;
 using Aurigraph.Storage.States;
+using Aurigraph.Units;
 
 namespace Aurigraph.Storage;
 
 /// <summary>The open stores of one node. Disposing completes queued writes; later requests get no answer.</summary>
 public sealed class NodeStorage : IAsyncDisposable
 {
-    private static readonly TimeSpan TouchInterval = TimeSpan.FromSeconds(30);
+    private static readonly Duration TouchInterval = Duration.FromSeconds(30);
 
     private readonly DataFolder _folder;
     private readonly NodeStorageSettings _settings;
@@ -36,7 +37,8 @@ public sealed class NodeStorage : IAsyncDisposable
         _foundProtocol = folder.Path.Child(StorageProvider.ProtocolFile).IsFile;
         _foundSettings = folder.Path.Child(StorageProvider.SettingsFile).IsFile;
         folder.Touch(Parts());
-        _touchTimer = time.CreateTimer(_ => Touch(), null, TouchInterval, TouchInterval);
+        var interval = folder.Path.Machine.Constants.Of(NodeConstant.IdentityIntervalMs, TouchInterval).ToTimeSpan();
+        _touchTimer = time.CreateTimer(_ => Touch(), null, interval, interval);
     }
 
     /// <summary>The log: hard state, entries, bodies and incarnation.</summary>

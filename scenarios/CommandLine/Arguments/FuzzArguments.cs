@@ -1,6 +1,7 @@
 using System.CommandLine;
 using System.CommandLine.Parsing;
 using System.Globalization;
+using Aurigraph.CommandLine.Execution;
 
 namespace Aurigraph.CommandLine.Arguments;
 
@@ -27,6 +28,8 @@ internal sealed class FuzzArguments
             "faster, but checks only safety.",
     };
 
+    private readonly Option<bool> _printsSample = new(OtherProcesses.Option) { Hidden = true, Arity = ArgumentArity.Zero };
+
     /// <summary>The scenario; null for random ones.</summary>
     public Argument<string?> File { get; } = new("FILE")
     {
@@ -43,7 +46,7 @@ internal sealed class FuzzArguments
     public Option<bool> Json { get; } = new("--json") { Description = "Prints the result as JSON." };
 
     /// <summary>All options, in the order of the help.</summary>
-    public IEnumerable<Option> All => [_seeds, _minutes, _core, Output, Json];
+    public IEnumerable<Option> All => [_seeds, _minutes, _core, Output, Json, _printsSample];
 
     /// <summary>Reads the options.</summary>
     /// <param name="command">The parsed command line.</param>
@@ -58,7 +61,10 @@ internal sealed class FuzzArguments
             reading.Add(_minutes, "no seed runs in this time; write at least 1");
         (ulong first, ulong last) = Seeds(reading, minutes > 0 ? ulong.MaxValue : 100);
         bool isCore = command.GetResult(_core) is { Implicit: false } core && core.Tokens is not [{ Value: "false" }];
-        request = new FuzzRequest(first, last, minutes > 0 ? TimeSpan.FromMinutes(minutes) : Timeout.InfiniteTimeSpan, isCore);
+        request = new FuzzRequest(first, last, minutes > 0 ? TimeSpan.FromMinutes(minutes) : Timeout.InfiniteTimeSpan, isCore)
+        {
+            PrintsSample = command.GetResult(_printsSample) is { Implicit: false },
+        };
         return reading.Errors;
     }
 
@@ -80,4 +86,8 @@ internal sealed class FuzzArguments
 /// <param name="Last">The last seed.</param>
 /// <param name="Limit">No seed starts after this time; negative for no limit.</param>
 /// <param name="IsCore">Whether to run consensus cores instead of whole networks.</param>
-internal sealed record FuzzRequest(ulong First, ulong Last, TimeSpan Limit, bool IsCore);
+internal sealed record FuzzRequest(ulong First, ulong Last, TimeSpan Limit, bool IsCore)
+{
+    /// <summary>Whether this is one of the <see cref="OtherProcesses"/>.</summary>
+    public bool PrintsSample { get; init; }
+}

@@ -3,7 +3,9 @@ using Aurigraph.Applications;
 using Aurigraph.CommandLine.Arguments;
 using Aurigraph.CommandLine.Execution;
 using Aurigraph.CommandLine.Output;
+using Aurigraph.Experiment;
 using Aurigraph.Fuzzing;
+using Aurigraph.Fuzzing.Drawing;
 using Aurigraph.Reports.Model;
 using Aurigraph.Reports.Output;
 using Aurigraph.Runs.Progress;
@@ -18,6 +20,9 @@ internal static class FuzzCommand
 {
     private const string Description = "Runs random scenarios with random faults, checks safety and recovery, and saves the " +
         "scenarios that fail.";
+
+    /// <summary>So few that calls meet what earlier calls have left.</summary>
+    private static readonly Accounts SampledAccounts = new(Count: 100, Zipf: 0);
 
     /// <summary>Creates the command.</summary>
     public static Command Create()
@@ -46,6 +51,7 @@ internal static class FuzzCommand
         Func<ulong, ScenarioReading> scenarioOf = RandomScenario.Read;
         Caveats caveats = Caveats.None;
         IApplication? tested = null;
+        Accounts sampled = SampledAccounts;
         if (file is not null)
         {
             if (request.IsCore)
@@ -55,7 +61,7 @@ internal static class FuzzCommand
             var disturbed = new DisturbedScenario(scenario);
             if (disturbed.Errors is { Count: > 0 } errors)
                 return Terminal.Refuse([.. errors.Select(e => e.ToString()), "No fault can be drawn for this scenario; nothing was run."]);
-            (scenarioOf, tested) = (disturbed.Read, scenario.Experiment.Application);
+            (scenarioOf, tested, sampled) = (disturbed.Read, scenario.Experiment.Application, scenario.Experiment.Workload.Accounts);
             caveats = WithDoubts(Caveats.Of(scenario.Experiment), tested);
             if (disturbed.WhyNotExecuted is { } why)
                 caveats = caveats.With(new Caveat("untested", $"The application's code was not run, as that needs full detail: {why}."));
@@ -67,26 +73,38 @@ internal static class FuzzCommand
             scenarioOf = seed => RandomScenario.ReadWith(application.Code.Name, seed);
             (caveats, tested) = (WithDoubts(caveats, application.Code), application.Code);
         }
+        if (request.PrintsSample && tested is not null)
+            return PrintSample(tested, sampled);
         if (!IsWritable(folder))
             return Terminal.Refuse($"aurigraph-sim: --out {folder}: this folder cannot be written; name another one. Nothing was run.");
         using var interrupt = new Interrupt();
         OwnState? state = tested is null ? null : new OwnState(tested);
-        CampaignResult result = RunSeeds(scenarioOf, request, place, interrupt.Token);
+        FeatureSpace? features = file is not null ? null : tested is null ? FeatureSpace.Simulated : FeatureSpace.OfApplications;
+        CampaignResult result = RunSeeds(scenarioOf, features, request, place, interrupt.Token);
         // After an interruption, seeds may still be running.
         if (state is not null && !interrupt.Token.IsCancellationRequested)
             result = result.With(state.Warnings());
+        if (tested is not null && tested == HostedApplication.OfProgram?.Code && !interrupt.Token.IsCancellationRequested)
+            result = OtherProcesses.Compare(result, interrupt.Token);
         int code = Publish(result, caveats, request, folder, json);
         return code == ExitCode.Done && interrupt.Token.IsCancellationRequested ? ExitCode.Cancelled : code;
+    }
+
+    private static int PrintSample(IApplication application, Accounts accounts)
+    {
+        Console.Out.WriteLine(string.Join(Environment.NewLine, CallSample.Lines(application, accounts)));
+        return ExitCode.Done;
     }
 
     private static Caveats WithDoubts(Caveats caveats, IApplication? application) => application is null ? caveats
         : HostedApplication.Of(application).Doubts.Aggregate(caveats, (all, doubt) => all.With(new Caveat("warning", doubt)));
 
     private static CampaignResult RunSeeds(
-        Func<ulong, ScenarioReading> scenarioOf, FuzzRequest request, JobPlace place, CancellationToken cancellation)
+        Func<ulong, ScenarioReading> scenarioOf, FeatureSpace? features, FuzzRequest request, JobPlace place,
+        CancellationToken cancellation)
     {
         using IProgressTask task = place.Display.Begin("fuzz");
-        return place.Run(runner => (request.IsCore ? Campaign.OfCores(runner) : new Campaign(scenarioOf, runner))
+        return place.Run(runner => (request.IsCore ? Campaign.OfCores(runner) : new Campaign(scenarioOf, runner) { Features = features })
             .Run(request.First, request.Last, request.Limit, Show, cancellation));
 
         void Show(CampaignResult soFar) =>
@@ -111,7 +129,7 @@ internal static class FuzzCommand
             Console.Out.Write(CampaignDocument.Text(result, capsules, caveats));
         else
             Terminal.Print(CampaignReport.Of(result, capsules, caveats));
-        if (result.Failures.Count > 0)
+        if (result.Failures.Count > 0 || result.BetweenProcesses is not null)
             return ExitCode.Violation;
         return result is { Seeds: 0, Skipped: > 0 } ? ExitCode.Usage : ExitCode.Done;
     }

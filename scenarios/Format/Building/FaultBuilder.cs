@@ -104,6 +104,10 @@ internal sealed class FaultBuilder : IFaultFields
         where T : struct, Enum => _fault.Get(KeyOf<T>(key));
 
     /// <inheritdoc/>
+    public T? Option<T>(string key, string meaning)
+        where T : struct, Enum => Optional(KeyOf<T>(key));
+
+    /// <inheritdoc/>
     public void Refuse(string key, string message) => _checks?.Add(_fault, _fault.Group.Keys.First(k => k.Name == key), message);
 
     private string Target(string key, bool hitsGateways)

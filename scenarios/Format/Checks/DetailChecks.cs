@@ -23,19 +23,29 @@ internal static class DetailChecks
         KeyValues? group = root.GetOr(ScenarioKeys.Simulation, null);
         if (experiment.Simulation.ChangedCalls > 0 && WhyNoCallChanges(experiment) is { } lack)
             context.Errors.Add(group!.At(SimulationKeys.ChangedCalls), group.PathOf(SimulationKeys.ChangedCalls), lack);
+        if (experiment.Simulation.Closing && !experiment.MustRecover)
+            context.Errors.Add(group!.At(SimulationKeys.Closing), group.PathOf(SimulationKeys.Closing),
+                "this needs `safety.liveness: on`; set that, or remove the key");
+        if (experiment.Simulation.Constants.Lowered.CountBy(c => c.Constant).FirstOrDefault(c => c.Value > 1) is { Value: > 1 } twice)
+            context.Errors.Add(group!.At(SimulationKeys.Constants), group.PathOf(SimulationKeys.Constants),
+                $"`{LoweredConstant.NameOf(twice.Key)}` has several values; keep one");
         if (experiment.Simulation.Detail == SimulationDetail.Full)
         {
             if (WhyNotFull(experiment) is { } why)
                 context.Errors.Add(group!.At(SimulationKeys.Detail), group.PathOf(SimulationKeys.Detail), why);
             return;
         }
-        foreach (Key key in ((Key[])[SimulationKeys.SegmentSize, SimulationKeys.Irregular]).Where(key => group?.Has(key) == true))
+        Key[] ofFull = [SimulationKeys.SegmentSize, SimulationKeys.Irregular, SimulationKeys.Constants, SimulationKeys.Founding];
+        foreach (Key key in ofFull.Where(key => group?.Has(key) == true))
             context.Errors.Add(group!.At(key), group.PathOf(key), NeedsFull);
         foreach ((ListItem<KeyValues> entry, Fault fault) in root.Get(ScenarioKeys.Faults).Zip(experiment.Faults))
         {
             if (fault is ClockFault { DateError.Nanoseconds: not 0 })
                 context.Errors.Add(entry.Node, entry.Path, "only the real stores read the time of day, so `ahead` and `behind` need " +
                     "`simulation.detail: full`; set that, or use `jump`");
+            if (fault is CrashFault { Repair: not null })
+                context.Errors.Add(entry.Node, entry.Path, "only the real stores have files, so `repair` needs " +
+                    "`simulation.detail: full`; set that, or use `disk`");
         }
     }
 

@@ -91,19 +91,22 @@ internal sealed class FaultKeyCollector : IFaultFields
 
     /// <inheritdoc/>
     public T Choice<T>(string key, string meaning, T standard)
-        where T : struct, Enum
-    {
-        (string Name, T Value)[] choices = [.. Enum.GetValues<T>().Select(v => (Word(v), v))];
-        return Add(new Key<T>(key, new ChoiceShape<T>(choices), meaning) { Default = Word(standard) }, standard);
+        where T : struct, Enum => Add(new Key<T>(key, ShapeOf<T>(), meaning) { Default = Word(standard) }, standard);
 
-        static string Word(T value) => value.ToString().ToLowerInvariant();
-    }
+    /// <inheritdoc/>
+    public T? Option<T>(string key, string meaning)
+        where T : struct, Enum => Add(new Key<T>(key, ShapeOf<T>(), meaning) { DefaultNote = "none" }, (T?)null);
 
     /// <inheritdoc/>
     public void Refuse(string key, string message)
     {
         // Placeholder values are not errors.
     }
+
+    private static ChoiceShape<T> ShapeOf<T>()
+        where T : struct, Enum => new([.. Enum.GetValues<T>().Select(value => (Word(value), value))]);
+
+    private static string Word(Enum value) => value.ToString().ToLowerInvariant();
 
     private T Add<T>(Key key, T placeholder)
     {

@@ -33,8 +33,28 @@ internal static class SimulationKeys
     {
         DefaultNote = "0",
     };
+    public static readonly Key<IReadOnlyList<ListItem<LoweredConstant>>> Constants = new("constants",
+        new ListShape<LoweredConstant>(new ConstantShape(), 0, 100),
+        "With `detail: full`: lower values for sizes, capacities and time limits that are fixed on a live node, such as " +
+        "`[trailEntries=16]`. `fuzz` sets them, so that small runs fill rings and cut snapshots into parts.")
+    {
+        DefaultNote = "none",
+    };
+    public static readonly Key<bool> Founding = new("founding", new SwitchShape(),
+        "With `detail: full`: whether the validators start with empty disks and found the network, as real ones do. A node with a " +
+        "`crash` at 0s and without `restartAfter` then does not run until a `restart` starts it.")
+    {
+        DefaultNote = "false",
+    };
+    public static readonly Key<bool> Closing = new("closing", new SwitchShape(),
+        "With `safety.liveness: on`: whether the run waits for the end of the last fault, starts the nodes that are still down, and " +
+        "sends a transaction of each kind to each admitting node. All of them must get their outcomes. `fuzz` sets this key.")
+    {
+        DefaultNote = "false",
+    };
 
-    public static readonly GroupShape Group = new("the simulation group", Detail, SegmentSize, Irregular, ChangedCalls);
+    public static readonly GroupShape Group =
+        new("the simulation group", Detail, SegmentSize, Irregular, ChangedCalls, Constants, Founding, Closing);
 
     /// <summary>The settings that a group describes; the defaults without a group.</summary>
     public static SimulationSettings Settings(KeyValues? group) => group is null ? SimulationSettings.Default
@@ -43,5 +63,8 @@ internal static class SimulationKeys
             SegmentSize = group.GetOr(SegmentSize, SimulationSettings.Default.SegmentSize),
             Irregular = group.GetOr(Irregular, 0),
             ChangedCalls = group.Has(ChangedCalls) ? group.Get(ChangedCalls) : null,
+            Constants = group.Has(Constants) ? new NodeConstants([.. group.Get(Constants).Select(item => item.Value)]) : NodeConstants.Usual,
+            Founding = group.GetOr(Founding, false),
+            Closing = group.GetOr(Closing, false),
         };
 }

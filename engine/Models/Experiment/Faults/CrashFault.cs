@@ -19,6 +19,9 @@ public sealed record CrashFault(
     /// <summary>Whether the target restarts with the newest protocol version, and keeps it from then on.</summary>
     public bool Upgrades { get; init; }
 
+    /// <summary>The part of the data folder that needs a repair at the restart; null if none does.</summary>
+    public FolderPart? Repair { get; init; }
+
     /// <summary>Reads the fault from a scenario.</summary>
     public static CrashFault Read(IFaultFields fields)
     {
@@ -37,13 +40,21 @@ public sealed record CrashFault(
             "as long each time.");
         bool upgrades = fields.Planned("upgrade", "Whether it restarts without `live.protocolVersion`, and so speaks the newest protocol " +
             "version. Only `simulation.detail: full` has protocol versions.");
+        FolderPart? repair = fields.Option<FolderPart>("repair", "With `simulation.detail: full`: a part of the data folder that is " +
+            "damaged or missing at the restart. An operator then repairs it as the manual says. `segment`, `catalog` and `start` are " +
+            "parts of an archive. With `outdated`, a business or slim node gets an older copy of its folder, and with `foreign` a " +
+            "folder with another history. A node that lacks the part simply restarts.");
+        if (repair is not null && restartAfter is null)
+            fields.Refuse("repair", "a folder is repaired when its node restarts, but this one stays down; add `restartAfter: 1s`");
+        if (repair is not null && disk is not (DiskAfterCrash.Kept or DiskAfterCrash.Torn or DiskAfterCrash.Unsynced))
+            fields.Refuse("repair", "this `disk` already replaces or damages the folder; remove one of the two keys");
         if (upgrades && restartAfter is null)
             fields.Refuse("upgrade", "a node is upgraded when it restarts, but this one stays down; add `restartAfter: 1s`");
         if (disk != DiskAfterCrash.Kept && restartAfter is null)
             fields.Refuse("disk", "the state of the disk matters when the node restarts, but this one stays down; add `restartAfter: 1s`");
         if (crashes > 1 && restartAfter is null)
             fields.Refuse("crashes", "a node that stays down crashes only once; add `restartAfter: 1s`");
-        return new CrashFault(at, target, restartAfter, every, until, disk, crashes) { Upgrades = upgrades };
+        return new CrashFault(at, target, restartAfter, every, until, disk, crashes) { Upgrades = upgrades, Repair = repair };
     }
 
     /// <inheritdoc/>
@@ -54,7 +65,8 @@ public sealed record CrashFault(
     public override IEnumerable<string> Disturbs(Deployment deployment) => [Target];
 
     /// <inheritdoc/>
-    public override bool LosesData => Disk is DiskAfterCrash.Wiped or DiskAfterCrash.Damaged;
+    public override bool LosesData =>
+        Disk is DiskAfterCrash.Wiped or DiskAfterCrash.Damaged || Repair is FolderPart.Log or FolderPart.State or FolderPart.Identity;
 
     /// <inheritdoc/>
     public override IEnumerable<string> GatewayTargets() => [Target];
@@ -77,7 +89,7 @@ public sealed record CrashFault(
             DiskAfterCrash.Unsynced => " and lost its unsynced writes",
             DiskAfterCrash.Restored => " and was restored from a backup",
             _ => "",
-        } + (Upgrades ? " and was upgraded" : "");
+        } + (Repair is null ? "" : " and needed a repair of its data folder") + (Upgrades ? " and was upgraded" : "");
 
     /// <inheritdoc/>
     public override IEnumerable<(string Code, string Text)> Warnings(ExperimentDefinition experiment)

@@ -88,6 +88,10 @@ public interface IFaultFields
     T Choice<T>(string key, string meaning, T standard)
         where T : struct, Enum;
 
+    /// <summary>An optional value of an enumeration, in lower case. It is never drawn at random.</summary>
+    T? Option<T>(string key, string meaning)
+        where T : struct, Enum => null;
+
     /// <summary>Reports an error at a key that was read.</summary>
     void Refuse(string key, string message);
 }

@@ -22,6 +22,15 @@ public sealed record SimulationSettings(SimulationDetail Detail)
     /// means 0.</summary>
     public double? ChangedCalls { get; init; }
 
+    /// <summary>In full detail: the constants of the node that are lower than on a live node.</summary>
+    public NodeConstants Constants { get; init; } = NodeConstants.Usual;
+
+    /// <summary>In full detail: whether the validators start with empty disks and found the network, as real ones do.</summary>
+    public bool Founding { get; init; }
+
+    /// <summary>Whether the run ends with a last transaction of each kind at each admitting node, after all faults are over.</summary>
+    public bool Closing { get; init; }
+
     /// <summary>Roughly how many bytes of memory a run of an experiment needs in full detail.</summary>
     public static double FullBytesOf(ExperimentDefinition experiment)
     {

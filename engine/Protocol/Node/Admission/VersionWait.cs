@@ -7,10 +7,13 @@ namespace Aurigraph.Node.Admission;
 /// the first calls wait, and later transactions wait behind them. If no agreement comes, calls are refused from then on, and hold up no
 /// transfer. Pure.</summary>
 /// <param name="isAgreed">Whether the network uses a version with calls. Once true, it stays true.</param>
-internal sealed class VersionWait(Func<bool> isAgreed)
+/// <param name="constants">Those that a simulation has lowered; null for none.</param>
+internal sealed class VersionWait(Func<bool> isAgreed, NodeConstants? constants = null)
 {
-    /// <summary>Five seconds at full speed.</summary>
-    private const int ChecksMax = 500;
+    /// <summary>The longest wait at full speed.</summary>
+    private static readonly Duration WaitMax = Duration.FromSeconds(5);
+
+    private readonly long _checksMax = (constants?.Of(NodeConstant.VersionWaitMs, WaitMax) ?? WaitMax).Nanoseconds / Interval.Nanoseconds;
 
     // The mempool bounds them.
     private readonly List<TransactionGroup> _held = [];
@@ -28,7 +31,7 @@ internal sealed class VersionWait(Func<bool> isAgreed)
     /// <summary>Keeps a group if it must wait, and returns whether it must.</summary>
     public bool TryHold(TransactionGroup group)
     {
-        if (_held.Count == 0 && (_checks >= ChecksMax || Allows(group)))
+        if (_held.Count == 0 && (_checks >= _checksMax || Allows(group)))
             return false;
         _held.Add(group);
         return true;
@@ -37,7 +40,7 @@ internal sealed class VersionWait(Func<bool> isAgreed)
     /// <summary>Returns all groups in their order once the wait is over, and none before.</summary>
     public TransactionGroup[] Release()
     {
-        if (++_checks < ChecksMax && !isAgreed())
+        if (++_checks < _checksMax && !isAgreed())
             return [];
         TransactionGroup[] released = [.. _held];
         _held.Clear();

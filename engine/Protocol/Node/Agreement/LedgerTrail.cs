@@ -19,6 +19,8 @@ public sealed class LedgerTrail
 
     private const int RecordSize = 32;
 
+    private int _capacity = Capacity;
+
     // It grows up to the whole ring, so that the many short lives of simulated nodes do not cost a megabyte each.
     private Record[] _records = new Record[1];
 
@@ -37,9 +39,13 @@ public sealed class LedgerTrail
 
     /// <summary>Reads a trail.</summary>
     /// <param name="file">The content of its file; at most <see cref="FileBytesMax"/> bytes.</param>
-    public static LedgerTrail Read(ReadOnlySpan<byte> file)
+    public static LedgerTrail Read(ReadOnlySpan<byte> file) => Read(file, NodeConstants.Usual);
+
+    /// <summary>Reads a trail whose capacity a simulation may have lowered.</summary>
+    public static LedgerTrail Read(ReadOnlySpan<byte> file, NodeConstants constants)
     {
-        var trail = new LedgerTrail { _records = new Record[Math.Max(1, file.Length / RecordSize)] };
+        int capacity = constants.Of(NodeConstant.TrailEntries, Capacity);
+        var trail = new LedgerTrail { _capacity = capacity, _records = new Record[Math.Max(1, file.Length / RecordSize)] };
         MemoryMarshal.Cast<byte, Record>(file).CopyTo(trail._records);
         for (int slot = 0; slot < trail._records.Length; slot++)
         {
@@ -81,7 +87,7 @@ public sealed class LedgerTrail
         return from < until ? ((long)from * RecordSize, MemoryMarshal.AsBytes(_records.AsSpan(from..until)).ToArray()) : null;
     }
 
-    private static int SlotOf(LogIndex index) => 1 + (int)(index.Value % Capacity);
+    private int SlotOf(LogIndex index) => 1 + (int)(index.Value % _capacity);
 
     private Record At(int slot) => slot < _records.Length ? _records[slot] : default;
 
@@ -90,7 +96,7 @@ public sealed class LedgerTrail
         if (At(slot) == record)
             return;
         if (slot >= _records.Length)
-            Array.Resize(ref _records, Math.Min(1 + Capacity, 2 * slot));
+            Array.Resize(ref _records, Math.Min(1 + _capacity, 2 * slot));
         _records[slot] = record;
         _changed = (Math.Min(_changed.From, slot), Math.Max(_changed.Until, slot + 1));
     }

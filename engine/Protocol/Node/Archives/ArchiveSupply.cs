@@ -74,9 +74,10 @@ internal sealed class ArchiveSupply(NodeSettings settings, IArchiveContent archi
     private ArchivePart Answer(NodeId peer, ArchiveRequest request)
     {
         long frameBytes = settings.Frames.Bulk.Bytes;
+        long partBytes = settings.Constants.Of(NodeConstant.ArchivePartBytes, PartBytes);
         try
         {
-            ArchivePart part = archive.Read(peer, request, Math.Min(PartBytes, frameBytes - ArchivePart.EmptySize));
+            ArchivePart part = archive.Read(peer, request, Math.Min(partBytes, frameBytes - ArchivePart.EmptySize));
             return part.WireSize <= frameBytes
                 ? part
                 : Refuse(request, $"entry {part.Entries[0].Index} fits into no frame; raise `batching.maxBytes` to what it was then");

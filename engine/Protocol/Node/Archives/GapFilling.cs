@@ -21,6 +21,8 @@ internal sealed class GapFilling(NodeSettings settings, IArchiveContent archive,
     /// <summary>Gaps that nobody could fill are asked for ever more rarely, but at least this often.</summary>
     private static readonly Duration RoundIntervalMax = Duration.FromSeconds(8);
 
+    private readonly Duration _patience = settings.Constants.Of(NodeConstant.GapPatienceMs, Patience);
+
     // Each node begins with the next one, so that not all ask the same.
     private readonly NodeId[] _peers =
         [.. settings.Peers.Archives.Where(n => n != settings.Self).OrderBy(n => n.Key < settings.Self.Key).ThenBy(n => n.Key)];
@@ -105,7 +107,7 @@ internal sealed class GapFilling(NodeSettings settings, IArchiveContent archive,
         if (fetch.AskedAt is not { } askedAt)
             return Ask(fetch);
         if (fetch.Answer is not { } part || !part.Request.IsLike(fetch.Request))
-            return clock.Now - askedAt < Patience ? askedAt + Patience - clock.Now : End(fetch, hasAnswered: false);
+            return clock.Now - askedAt < _patience ? askedAt + _patience - clock.Now : End(fetch, hasAnswered: false);
         if (part.Entries.Count == 0 || !IsSound(fetch, part))
             return End(fetch, hasAnswered: true);
         fetch.OnPart(part);

@@ -1,4 +1,5 @@
 using Aurigraph.Ordering.Batches;
+using Aurigraph.Units;
 
 namespace Aurigraph.Node.Consensus;
 
@@ -7,7 +8,8 @@ namespace Aurigraph.Node.Consensus;
 /// ones, so none may be dropped or overtaken. Requests wait as references, and only the first few bodies are in memory.</para></summary>
 /// <param name="find">Looks for a body. If there is one, it calls <see cref="Expect"/> before it returns.</param>
 /// <param name="trySend">Sends a body; false if there is no room for it now.</param>
-internal sealed class BodySupply(Action<BatchReference> find, Func<BatchBody, bool> trySend)
+/// <param name="constants">Those that a simulation has lowered; null for none.</param>
+internal sealed class BodySupply(Action<BatchReference> find, Func<BatchBody, bool> trySend, NodeConstants? constants = null)
 {
     /// <summary>Most bytes that are being read or wait for the connection. A larger body goes alone.</summary>
     internal const long AheadBytesMax = 4_000_000;
@@ -15,6 +17,8 @@ internal sealed class BodySupply(Action<BatchReference> find, Func<BatchBody, bo
     /// <summary>Most requests that wait. The validator repeats the others.</summary>
     internal const int WantedMax = 16_384;
 
+    private readonly long _aheadBytesMax = constants?.Of(NodeConstant.PulledAheadBytes, AheadBytesMax) ?? AheadBytesMax;
+    private readonly int _wantedMax = constants?.Of(NodeConstant.PulledBodies, WantedMax) ?? WantedMax;
     private readonly Queue<BatchReference> _wanted = new();
     private readonly Queue<Place> _ahead = new();
 
@@ -28,7 +32,7 @@ internal sealed class BodySupply(Action<BatchReference> find, Func<BatchBody, bo
     {
         foreach (BatchReference reference in references)
         {
-            if (_wanted.Count < WantedMax && _known.Add(reference.Id))
+            if (_wanted.Count < _wantedMax && _known.Add(reference.Id))
                 _wanted.Enqueue(reference);
         }
         Continue();
@@ -57,7 +61,7 @@ internal sealed class BodySupply(Action<BatchReference> find, Func<BatchBody, bo
             return;
         _isContinuing = true;
         bool isFull = !SendReady();
-        while (_wanted.TryPeek(out BatchReference? next) && (_ahead.Count == 0 || _aheadBytes + next.Bytes <= AheadBytesMax))
+        while (_wanted.TryPeek(out BatchReference? next) && (_ahead.Count == 0 || _aheadBytes + next.Bytes <= _aheadBytesMax))
         {
             _known.Remove(_wanted.Dequeue().Id);
             find(next);

@@ -44,7 +44,8 @@ internal sealed class PullAnswers
         if (_askers.TryGetValue(asker, out Asker? known))
             return known;
         var sent = new PulledBodies(_link, asker);
-        return _askers[asker] = new Asker(new BodySupply(reference => _find(asker, reference), body => TrySend(sent, body)), sent);
+        var supply = new BodySupply(reference => _find(asker, reference), body => TrySend(sent, body), _settings.Constants);
+        return _askers[asker] = new Asker(supply, sent);
     }
 
     private bool TrySend(PulledBodies sent, BatchBody body)

@@ -36,16 +36,19 @@ public sealed class ContractStore
     public ReadOnlyMemory<byte> Find(string hash) => _byHash.TryGetValue(hash, out byte[]? code) ? code : [];
 
     /// <summary>Returns whether code is stored already, or there is room for it.</summary>
-    public bool CanHold(ReadOnlySpan<byte> code) => HasRoomFor(code.Length) || _byHash.ContainsKey(HashOf(code));
+    public bool CanHold(ReadOnlySpan<byte> code) => HasRoomFor(code.Length, CountMax) || _byHash.ContainsKey(HashOf(code));
 
     /// <summary>Returns the store with a copy of the code; this store if the code is empty, is stored already, or does not fit.</summary>
-    public ContractStore With(ReadOnlySpan<byte> code)
+    public ContractStore With(ReadOnlySpan<byte> code) => With(code, CountMax);
+
+    /// <summary>The same for a ledger with another limit on the number of contracts.</summary>
+    internal ContractStore With(ReadOnlySpan<byte> code, int countMax)
     {
-        if (code.IsEmpty || !HasRoomFor(code.Length))
+        if (code.IsEmpty || !HasRoomFor(code.Length, countMax))
             return this;
         string hash = HashOf(code);
         return _byHash.ContainsKey(hash) ? this : new ContractStore(_byHash.Add(hash, code.ToArray()), Bytes + code.Length);
     }
 
-    private bool HasRoomFor(int bytes) => Count < CountMax && bytes <= BytesMax - Bytes;
+    private bool HasRoomFor(int bytes, int countMax) => Count < countMax && bytes <= BytesMax - Bytes;
 }

@@ -8,17 +8,18 @@ namespace Aurigraph.Node.Ledger;
 /// was added since the last one, so a node that sees no duplicate has no index, and no transfer is indexed twice.</para></summary>
 /// <param name="capacity">The number of transfers to remember; at least 1. Each takes 24 bytes, and 6 more in the index.</param>
 /// <param name="accounts">The accounts of the ledger.</param>
-internal sealed class ExecutedTransfers(int capacity, AccountSettings accounts)
+/// <param name="pieceLength">The transfers in a piece of the ring.</param>
+internal sealed class ExecutedTransfers(int capacity, AccountSettings accounts, int pieceLength = ExecutedTransfers.PieceLength)
 {
     /// <summary>The ring grows in pieces that the garbage collector does not move.</summary>
-    private const int PieceLength = 4_096;
+    public const int PieceLength = 4_096;
 
     private const int TransfersPerBucket = 4;
 
     /// <summary>Chance never fills a bucket so far. Nonces that are chosen to collide get no answer, and stall nobody.</summary>
     private const int StepsMax = 256;
 
-    private readonly Entry[]?[] _pieces = new Entry[]?[((capacity - 1) / PieceLength) + 1];
+    private readonly Entry[]?[] _pieces = new Entry[]?[((capacity - 1) / pieceLength) + 1];
 
     // Transfers are numbered from 1. A bucket holds the number of its newest transfer, and each place the distance to the previous one
     // in its bucket. A search ends at a number that is too old, so nothing is ever removed.
@@ -36,8 +37,9 @@ internal sealed class ExecutedTransfers(int capacity, AccountSettings accounts)
         // No transfer of an unknown payer uses a nonce, and none is paid.
         if ((ulong)transfer.From >= (ulong)accounts.Count)
             return;
-        Entry[] piece = _pieces[_nextPlace / PieceLength] ??= new Entry[PieceLength];
-        piece[_nextPlace % PieceLength] = Entry.Of(transfer, outcome);
+        (int number, int place) = Math.DivRem(_nextPlace, pieceLength);
+        Entry[] piece = _pieces[number] ??= new Entry[pieceLength];
+        piece[place] = Entry.Of(transfer, outcome);
         _nextPlace = _nextPlace + 1 == capacity ? 0 : _nextPlace + 1;
         _added++;
     }
@@ -98,7 +100,7 @@ internal sealed class ExecutedTransfers(int capacity, AccountSettings accounts)
 
     private int PlaceOf(long number) => (int)((number - 1) % capacity);
 
-    private ref Entry At(int place) => ref _pieces[place / PieceLength]![place % PieceLength];
+    private ref Entry At(int place) => ref _pieces[place / pieceLength]![place % pieceLength];
 
     /// <summary>Fibonacci hashing. The shift keeps regular payers and nonces from falling into few buckets.</summary>
     private int BucketOf(in Entry entry)

@@ -17,14 +17,14 @@ public sealed class FrozenAccounts
     internal FrozenAccounts(FreezableWords words, AccountSettings settings) => (_words, _settings) = (words, settings);
 
     /// <summary>Reads the next part.</summary>
-    /// <param name="buffer">Room for <see cref="PartWords"/> numbers.</param>
+    /// <param name="buffer">Room for <see cref="PartWords"/> numbers, or for a smaller multiple of 64.</param>
     /// <returns>The part, within the buffer; empty at the end.</returns>
     /// <exception cref="InvariantException">Transfers did not conserve money. Thrown in place of the last part.</exception>
     public ReadOnlySpan<long> Read(Span<long> buffer)
     {
         if (_read == _settings.Words)
             return [];
-        Span<long> part = buffer[.._words.ReadFrozen(buffer[..PartWords])];
+        Span<long> part = buffer[.._words.ReadFrozen(buffer[..Math.Min(buffer.Length, PartWords)])];
         Int128 total = _total;
         foreach (long balance in part[..(int)Math.Clamp(_settings.Count - _read, 0, part.Length)])
             total += balance;

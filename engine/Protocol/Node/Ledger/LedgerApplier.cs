@@ -54,7 +54,10 @@ internal sealed class LedgerApplier(NodeSettings settings, NodePorts ports, IAct
     private bool _stalled;
 
     /// <summary>Committed entries after the book's last one. An entry stays first until it is applied.</summary>
-    private LedgerBacklog Backlog => field ??= new LedgerBacklog(LookUp, settings.Slowdown);
+    private LedgerBacklog Backlog => field ??= new LedgerBacklog(LookUp, settings.Slowdown)
+    {
+        GroupTransactionsMax = settings.Constants.Of(NodeConstant.LookupGroupTransactions, CommittedStream.GroupTransactionsMax),
+    };
 
     /// <summary>Opens the balances, if the node keeps any. Call it before anything else.</summary>
     public void Start()
@@ -66,7 +69,7 @@ internal sealed class LedgerApplier(NodeSettings settings, NodePorts ports, IAct
     }
 
     private OutcomeFinder? NewOutcomes() => settings is { IsOrigin: true, KeepsAccounts: true }
-        ? new OutcomeFinder(settings.Self, settings.Accounts!, settings.KeptOutcomes) : null;
+        ? new OutcomeFinder(settings.Self, settings.Accounts!, settings.KeptOutcomes, settings.Constants) : null;
 
     private ILedgerBalances OpenBalances()
     {

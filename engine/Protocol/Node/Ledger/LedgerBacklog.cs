@@ -23,6 +23,9 @@ internal sealed class LedgerBacklog(Func<ReadOnlySpan<BacklogEntry>, LookupGroup
     private int _first;
     private int _ungrouped;
 
+    /// <inheritdoc cref="CommittedStream.GroupTransactionsMax"/>
+    public int GroupTransactionsMax { get; init; } = CommittedStream.GroupTransactionsMax;
+
     /// <summary>Adds the next entry.</summary>
     public void Enqueue(BacklogEntry entry) => _entries.Add(entry);
 
@@ -85,7 +88,7 @@ internal sealed class LedgerBacklog(Func<ReadOnlySpan<BacklogEntry>, LookupGroup
         for (; count < waiting.Length && !BatchPayload.LacksBody(waiting[count].Entry); count++)
         {
             int more = TransactionsOf(waiting[count].Entry);
-            if (transactions + more > CommittedStream.GroupTransactionsMax || waiting[count].At - waiting[0].At > _span)
+            if (transactions + more > GroupTransactionsMax || waiting[count].At - waiting[0].At > _span)
                 break;
             transactions += more;
         }

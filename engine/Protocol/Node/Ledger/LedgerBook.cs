@@ -16,6 +16,8 @@ internal sealed class LedgerBook
     private readonly Func<MemberConfiguration>? _initial;
     private readonly KeyValueStore _store;
     private readonly long _incarnationFloor;
+    private readonly int _recentMax;
+    private readonly int _contractsMax;
     private RecentTransfers _recent;
     private MemberConfiguration? _configuration;
     private Term _term;
@@ -23,8 +25,12 @@ internal sealed class LedgerBook
     // Until a batch of version 2 is applied, nodes with the same history may have different hashes: see HashOfMarks.
     private bool _isHashShared;
 
-    public LedgerBook(NodeId self, LedgerState state, Func<MemberConfiguration>? initial = null, long incarnationFloor = 0)
+    public LedgerBook(
+        NodeId self, LedgerState state, Func<MemberConfiguration>? initial = null, long incarnationFloor = 0, NodeConstants? constants = null)
     {
+        constants ??= NodeConstants.Usual;
+        _recentMax = constants.Of(NodeConstant.RecentTransfers, RecentTransfers.Capacity);
+        _contractsMax = constants.Of(NodeConstant.Contracts, ContractStore.CountMax);
         _self = self;
         _incarnationFloor = incarnationFloor;
         _initial = initial;
@@ -34,7 +40,7 @@ internal sealed class LedgerBook
         Hash = state.Hash;
         Contracts = state.Contracts;
         _store = new KeyValueStore(state.Store);
-        _recent = new RecentTransfers(state.Recent);
+        _recent = new RecentTransfers(state.Recent, _recentMax);
         foreach (OriginMark mark in state.Marks)
             _marks.At(mark.Origin) = mark;
         _isHashShared = state.Marks.Any(m => !IsOfVersion1(m.Incarnation));
@@ -55,7 +61,7 @@ internal sealed class LedgerBook
 
     /// <summary>Opens the book of a node at a state.</summary>
     public static LedgerBook Of(NodeSettings settings, LedgerState state) =>
-        new(settings.Self, state, () => settings.Configuration, settings.IncarnationFloor);
+        new(settings.Self, state, () => settings.Configuration, settings.IncarnationFloor, settings.Constants);
 
     /// <summary>Returns whether a batch comes after the last applied one of its origin, so that applying it has an effect.</summary>
     public bool IsNew(BatchId id) => _marks[id.Origin] is not { Origin.IsNone: false } mark
@@ -70,7 +76,7 @@ internal sealed class LedgerBook
             return;
         // Such a program began to remember at each node's own checkpoint, so the nodes must forget together.
         if (BeginsVersion2(id))
-            _recent = new RecentTransfers([]);
+            _recent = new RecentTransfers([], _recentMax);
         execution.SkipRepeated(_recent);
     }
 
@@ -78,7 +84,7 @@ internal sealed class LedgerBook
     public void Deploy(Execution execution)
     {
         foreach (ReadOnlyMemory<byte> code in execution.Deployed)
-            Contracts = Contracts.With(code.Span);
+            Contracts = Contracts.With(code.Span, _contractsMax);
     }
 
     /// <summary>Returns the value of a key in the store.</summary>

@@ -12,6 +12,8 @@ internal sealed class LedgerCheckpoints(NodeSettings settings, NodePorts ports, 
     /// <summary>A checkpoint is due after this many entries, because the log keeps them in memory until then.</summary>
     private const int EntriesMax = 16_384;
 
+    private readonly int _entriesMax = settings.Constants.Of(NodeConstant.CheckpointEntries, EntriesMax);
+
     // When the last checkpoint began, and the changes since then.
     private VirtualTime _beganAt = settings.WholeCheckpointEntries is null ? default : ports.Clock.Now;
     private int _changedEntries;
@@ -29,7 +31,7 @@ internal sealed class LedgerCheckpoints(NodeSettings settings, NodePorts ports, 
 
     /// <summary>Whether the next checkpoint should begin.</summary>
     public bool IsDue => ports.Clock.Now - _beganAt >= settings.CheckpointInterval || IsHalfFull
-        || (settings.WholeCheckpointEntries is null && _changedEntries >= EntriesMax);
+        || (settings.WholeCheckpointEntries is null && _changedEntries >= _entriesMax);
 
     /// <summary>Whether a change must wait for a checkpoint to make room. Empty buffers take a change of any size.</summary>
     public bool IsBufferFull(long bytes) => settings.WholeCheckpointEntries is { } entries

@@ -8,9 +8,10 @@ namespace Aurigraph.Node.Ledger;
 /// <param name="self">The node.</param>
 /// <param name="accounts">The accounts of the ledger.</param>
 /// <param name="kept">How many transfers it remembers. It never keeps fewer than a ledger without ordered nonces recognises.</param>
-internal sealed class OutcomeFinder(NodeId self, AccountSettings accounts, int kept = 0)
+/// <param name="constants">Those that a simulation has lowered; null for none.</param>
+internal sealed class OutcomeFinder(NodeId self, AccountSettings accounts, int kept = 0, NodeConstants? constants = null)
 {
-    private readonly ExecutedTransfers _executed = new(Math.Max(kept, RecentTransfers.Capacity), accounts);
+    private readonly ExecutedTransfers _executed = NewRing(accounts, kept, constants ?? NodeConstants.Usual);
 
     /// <summary>Takes in the next executed batch.</summary>
     /// <returns>The result of each of its transactions; empty if another node has admitted them.</returns>
@@ -36,6 +37,13 @@ internal sealed class OutcomeFinder(NodeId self, AccountSettings accounts, int k
                 results[i] = new TransferResult(outcome);
         }
         return results;
+    }
+
+    private static ExecutedTransfers NewRing(AccountSettings accounts, int kept, NodeConstants constants)
+    {
+        int recent = constants.Of(NodeConstant.RecentTransfers, RecentTransfers.Capacity);
+        return new ExecutedTransfers(Math.Max(constants.Of(NodeConstant.KeptOutcomes, kept), recent), accounts,
+            constants.Of(NodeConstant.OutcomePiece, ExecutedTransfers.PieceLength));
     }
 
     private static bool TakesNext(List<int> positions, ref int taken, int position)

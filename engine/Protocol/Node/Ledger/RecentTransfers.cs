@@ -10,7 +10,9 @@ public sealed class RecentTransfers
     /// <summary>Maximum number of remembered transfers, a power of two. They take 256 KB in a checkpoint or snapshot.</summary>
     public const int Capacity = 8_192;
 
-    private const int BucketBits = 14;
+    // There are twice as many buckets as transfers.
+    private readonly int _capacity;
+    private readonly int _bucketBits;
 
     // Committed transfers that those of the current batch have pushed out of the ring.
     private readonly List<Transfer> _forgotten = [];
@@ -25,7 +27,14 @@ public sealed class RecentTransfers
     /// <summary>Starts with the transfers of a state.</summary>
     /// <param name="oldestFirst">At most <see cref="Capacity"/> transfers.</param>
     public RecentTransfers(IReadOnlyList<Transfer> oldestFirst)
+        : this(oldestFirst, Capacity)
     {
+    }
+
+    /// <summary>The same with another capacity, a power of two.</summary>
+    internal RecentTransfers(IReadOnlyList<Transfer> oldestFirst, int capacity)
+    {
+        (_capacity, _bucketBits) = (capacity, int.Log2(capacity) + 1);
         foreach (Transfer transfer in oldestFirst)
             TryAdd(transfer);
         Commit();
@@ -42,7 +51,7 @@ public sealed class RecentTransfers
         {
             if (_committed == 0)
                 return [];
-            var transfers = new Transfer[Math.Min(_committed, Capacity)];
+            var transfers = new Transfer[Math.Min(_committed, _capacity)];
             _forgotten.CopyTo(transfers);
             for (int i = _forgotten.Count; i < transfers.Length; i++)
                 transfers[i] = Slot(_committed - transfers.Length + 1 + i).Transfer;
@@ -55,15 +64,15 @@ public sealed class RecentTransfers
     public bool TryAdd(in Transfer transfer)
     {
         if (_added == 0)
-            (_ring, _buckets) = (new (Transfer, long)[Capacity], new long[1 << BucketBits]);
+            (_ring, _buckets) = (new (Transfer, long)[_capacity], new long[1 << _bucketBits]);
         ref long newest = ref _buckets[BucketOf(transfer)];
-        long tooOld = Math.Max(0, _added - Capacity);
+        long tooOld = Math.Max(0, _added - _capacity);
         for (long number = newest; number > tooOld; number = Slot(number).Previous)
         {
             if (Slot(number).Transfer == transfer)
                 return false;
         }
-        if (++_added > Capacity && _added - Capacity <= _committed)
+        if (++_added > _capacity && _added - _capacity <= _committed)
             _forgotten.Add(Slot(_added).Transfer);
         Slot(_added) = (transfer, newest);
         newest = _added;
@@ -79,13 +88,13 @@ public sealed class RecentTransfers
         _committed = _added;
     }
 
-    private ref (Transfer Transfer, long Previous) Slot(long number) => ref _ring[number & (Capacity - 1)];
+    private ref (Transfer Transfer, long Previous) Slot(long number) => ref _ring[number & (_capacity - 1)];
 
     /// <summary>Fibonacci hashing: the high bits of the products depend on all bits of all fields.</summary>
-    private static int BucketOf(in Transfer transfer)
+    private int BucketOf(in Transfer transfer)
     {
         const ulong Golden = 0x9E3779B97F4A7C15;
         ulong accounts = (((ulong)transfer.From * Golden) + (ulong)transfer.To) * Golden;
-        return (int)(((((accounts + (ulong)transfer.Amount) * Golden) + transfer.Nonce) * Golden) >> (64 - BucketBits));
+        return (int)(((((accounts + (ulong)transfer.Amount) * Golden) + transfer.Nonce) * Golden) >> (64 - _bucketBits));
     }
 }

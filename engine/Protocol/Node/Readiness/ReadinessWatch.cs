@@ -126,13 +126,12 @@ public sealed class ReadinessWatch
     private void CheckForOlderLeader()
     {
         NodeId leader = _position.Current.Leader;
-        // No leader announces itself to a node below a relay.
-        bool mayBeOlder = _settings.Parent.IsNone
-            ? _lanes.KnowsQueries(leader) == false
-            : _settings.Validators.Any(validator => _lanes.KnowsQueries(validator) == false);
-        Volatile.Write(ref _trustsSignsOfLife, mayBeOlder);
+        // No leader announces itself to a node below a relay, or to one that neither follows the log nor admits transactions.
+        bool hearsLeader = _settings.Parent.IsNone && (FollowsLog || _settings.IsOrigin);
+        NodeId[] older = [.. _settings.Validators.Where(v => (v == leader || !hearsLeader) && _lanes.KnowsQueries(v) == false)];
+        Volatile.Write(ref _trustsSignsOfLife, older.Length > 0);
         // An idle network sends nothing to a node that does not follow the log.
-        if (mayBeOlder && !FollowsLog && IsConnected(leader))
+        if (!FollowsLog && Array.Exists(older, IsConnected))
             OnSignOfLife(LogIndex.Zero);
     }
 

@@ -15,10 +15,13 @@ namespace Aurigraph.Node.Snapshots;
 /// <param name="owner">The actor that this runs on.</param>
 internal sealed class SnapshotReceiver(IncomingSnapshot snapshot, IStateStore? store, NodeLink link, IActorRef owner)
 {
-    /// <summary>One sender stays below this. Senders that give up on a hanging disk and start over would not.</summary>
-    private const long WaitingBytesMax = 2 * SnapshotPart.WindowBytes;
-
     private long _waitingBytes;
+
+    /// <summary>Size of the largest chunk in bytes.</summary>
+    public long PartBytesMax { get; init; } = SnapshotPart.BytesMax;
+
+    /// <summary>One sender stays below this. Senders that give up on a hanging disk and start over would not.</summary>
+    private long WaitingBytesMax => 2 * SnapshotPart.WindowParts * PartBytesMax;
 
     /// <summary>Takes in a chunk. Returns the state to restore if it was the last one, otherwise null.</summary>
     /// <exception cref="FormatException">The chunks do not form a valid state.</exception>

@@ -40,10 +40,14 @@ internal sealed class StateTransfer
         _courier = new SnapshotCourier<SnapshotSource>(settings.Replica.SnapshotRate, SendPart, OnEnded, settings.Slowdown)
         {
             FrameRoom = settings.Frames.SnapshotBytes,
+            PartBytesMax = settings.SnapshotPartBytes,
         };
-        _catchUps = new CatchUpClaims(LogClaim.Patience * settings.Slowdown);
+        _catchUps = new CatchUpClaims(settings.Constants.Of(NodeConstant.CatchUpPatienceMs, LogClaim.Patience) * settings.Slowdown);
         _pauses = new SnapshotPauses(settings.Slowdown);
-        _incoming = new SnapshotReceiver(new IncomingSnapshot(settings.Accounts, ports.State.Staging), ports.State, link, _self);
+        _incoming = new SnapshotReceiver(new IncomingSnapshot(settings.Accounts, ports.State.Staging), ports.State, link, _self)
+        {
+            PartBytesMax = settings.SnapshotPartBytes,
+        };
         _sharers = settings.KeepsAccounts && ports.State.Staging is null ? [] : null;
         _scheduler = context.System.Scheduler;
     }

@@ -10,6 +10,8 @@ internal sealed class StreamRelay(NodeSettings settings, NodePorts ports, NodeLi
 {
     private const int PartsMax = 256;
 
+    private readonly int _partsMax = settings.Constants.Of(NodeConstant.RelayedParts, PartsMax);
+
     // Without gaps, up to _last.
     private readonly List<StreamPart> _recent = [];
     private readonly Child?[] _children = new Child?[settings.Children.Count];
@@ -22,7 +24,7 @@ internal sealed class StreamRelay(NodeSettings settings, NodePorts ports, NodeLi
     /// <summary>Relays the next part.</summary>
     public void Add(StreamPart part)
     {
-        while (_recent.Count == PartsMax || (_recent.Count > 0 && (_bytes + part.Bytes) * 2 > settings.StreamWindow.Bytes))
+        while (_recent.Count == _partsMax || (_recent.Count > 0 && (_bytes + part.Bytes) * 2 > settings.StreamWindow.Bytes))
             ForgetOldest();
         if (!ports.Memory.TryTake(MemoryAccount.Bodies, part.Bytes - part.BodyBytes))
         {

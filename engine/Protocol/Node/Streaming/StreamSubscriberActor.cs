@@ -46,7 +46,10 @@ internal sealed class StreamSubscriberActor : UntypedActor
         _relay = settings.Children.Count > 0 ? new StreamRelay(settings, ports, link, _applied) : null;
         _snapshot = new SnapshotReceiver(
             new IncomingSnapshot(settings.Accounts, settings.KeepsAccounts ? ports.State.Staging : new NoAccounts()),
-            settings.Executes ? ports.State : null, link, Self);
+            settings.Executes ? ports.State : null, link, Self)
+        {
+            PartBytesMax = settings.SnapshotPartBytes,
+        };
         _backlog = new StreamWindow(new ByteCount(settings.StreamWindow.Bytes / CommittedStream.CreditsPerWindow));
         _partBytes = settings.StreamPartOf(settings.Self).Bytes;
         _checkTimer = new ActorTimer(Context, OnCheck);

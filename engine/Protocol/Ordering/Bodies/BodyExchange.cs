@@ -282,7 +282,7 @@ internal sealed class BodyExchange(
     /// <param name="now">The current time.</param>
     public void DropUnreferencedBodies(Func<BatchId, bool> isNamed, VirtualTime now)
     {
-        Duration retention = UnreferencedRetention * settings.Slowdown;
+        Duration retention = settings.Constants.Of(NodeConstant.UnreferencedBodyMs, UnreferencedRetention) * settings.Slowdown;
         if (now - _sweptAt < retention)
             return;
         _sweptAt = now;

@@ -19,7 +19,7 @@ internal sealed class BodyTable(IBodyMemory memory)
     private readonly DurableSequences _durable = new();
 
     // Bodies found on disk at the start that may have no reference.
-    private readonly List<BatchId> _recovered = [];
+    private readonly HashSet<BatchId> _recovered = [];
     private VirtualTime _recoveredAt;
 
     /// <summary>How many bodies are in memory.</summary>
@@ -123,6 +123,14 @@ internal sealed class BodyTable(IBodyMemory memory)
         _durable.Add(id);
         _recovered.Add(id);
         _recoveredAt = now;
+    }
+
+    /// <summary>The entry of a body was applied. The log keeps the body for as long as that entry, for nodes that lag.</summary>
+    public void Applied(BatchId id)
+    {
+        if (_recovered.Count > 0)
+            _recovered.Remove(id);
+        Release(id);
     }
 
     /// <summary>Removes a body from memory, usually because it is durable and applied.</summary>

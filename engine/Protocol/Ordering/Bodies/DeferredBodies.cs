@@ -1,5 +1,6 @@
 using Aurigraph.Consensus.Log;
 using Aurigraph.Ordering.Batches;
+using Aurigraph.Units;
 
 namespace Aurigraph.Ordering.Bodies;
 
@@ -12,12 +13,13 @@ internal sealed class DeferredBodies(OrderingSettings settings, BodyTable bodies
     internal const long BytesMax = 500_000;
 
     private readonly List<HeldBody> _named = [];
+    private readonly long _bytesMax = settings.Constants.Of(NodeConstant.DeferredBodyBytes, BytesMax);
 
     /// <summary>Defers a checked body. Returns false if it needs a write of its own.</summary>
     public bool TryDefer(HeldBody held)
     {
         long bytes = held.Reference.Bytes;
-        if (bytes > settings.SmallBody.Bytes || bodies.DeferredBytes + bytes > BytesMax)
+        if (bytes > settings.SmallBody.Bytes || bodies.DeferredBytes + bytes > _bytesMax)
             return false;
         bodies.SetDeferral(held, Deferral.AwaitsEntry);
         return true;

@@ -41,6 +41,9 @@ public sealed class MembershipPlanner(
 
     private bool IsVoter => core.Configuration.IsVoter(settings.Self) && core.Configuration.Contains(settings.Self, core.DiskGeneration);
 
+    /// <summary>Whether this validator has nothing to announce or to wait for. Where members cannot change, a learner stays one.</summary>
+    private bool IsSettled => IsVoter || (!core.CanChangeMembers && core.Configuration.IsLearner(settings.Self));
+
     /// <summary>Requests a set of voters.</summary>
     public void SetTargetVoters(IReadOnlyList<NodeId> voters)
     {
@@ -60,7 +63,7 @@ public sealed class MembershipPlanner(
     public void Announce()
     {
         Report();
-        if (core.DiskGeneration == 0 || IsVoter)
+        if (core.DiskGeneration == 0 || IsSettled)
             return;
         foreach (NodeId peer in settings.Validators)
         {
@@ -227,6 +230,6 @@ public sealed class MembershipPlanner(
                 _announced.ContainsKey(v) || (v == settings.Self && members.DiskGenerationOf(v) != core.DiskGeneration))];
         if (!members.IsEmpty && members.Voters.Count - forgot.Length < members.Incoming.QuorumSize)
             return new MembershipStatus(MembershipState.QuorumLost, forgot, members.Incoming.QuorumSize, members.Voters.Count);
-        return new MembershipStatus(IsVoter ? MembershipState.Voter : MembershipState.Rejoining, []);
+        return new MembershipStatus(IsSettled ? MembershipState.Voter : MembershipState.Rejoining, []);
     }
 }

@@ -15,6 +15,8 @@ internal sealed class ProposalSequencer(
     /// <summary>The maximum number of references that wait per origin.</summary>
     internal const int MaxPendingPerOrigin = 4096;
 
+    private readonly int _pendingMax = settings.Constants.Of(NodeConstant.PendingReferences, MaxPendingPerOrigin);
+
     private readonly Dictionary<NodeId, PendingReferences> _pending = settings.Origins.ToDictionary(o => o, _ => new PendingReferences());
     private readonly InFlightLimit _flight = new(settings.MaxInFlight, settings.Origins.Count, output);
 
@@ -138,8 +140,13 @@ internal sealed class ProposalSequencer(
             if (held < id.Incarnation)
                 pending.Clear();
         }
-        if (pending.Count >= MaxPendingPerOrigin && !pending.ContainsKey(id.Sequence))
-            return Reject(id, ProposalRejection.TooManyParked);
+        if (pending.Count >= _pendingMax && !pending.ContainsKey(id.Sequence))
+        {
+            if (id.Sequence > pending.Keys[^1])
+                return Reject(id, ProposalRejection.TooManyParked);
+            // The later references wait for this one, so they must not keep it out. The origin repeats the one that makes room.
+            pending.RemoveAt(pending.Count - 1);
+        }
         pending.Add(new PendingReference(reference, now), bodies.HasBody(id));
         return true;
     }

@@ -8,12 +8,15 @@ namespace Aurigraph.Ordering.Snapshots;
 /// <param name="rate">The maximum rate, in bytes per second.</param>
 /// <param name="slowdown">The factor of a scale model.</param>
 /// <param name="room">Most bytes of a snapshot that a frame holds.</param>
-internal sealed class OutgoingSnapshot(long total, long rate, double slowdown = 1, long room = long.MaxValue)
+/// <param name="partBytesMax">Size of the largest part.</param>
+internal sealed class OutgoingSnapshot(
+    long total, long rate, double slowdown = 1, long room = long.MaxValue, long partBytesMax = SnapshotPart.BytesMax)
 {
     private const int UnansweredMax = 10;
 
     // At a low rate, a part leaves every two seconds, so that neither side takes the other for dead.
-    private readonly long _partBytes = (long)Math.Clamp(2 * rate * slowdown, 1, Math.Min(SnapshotPart.BytesMax, room));
+    private readonly long _partBytes = (long)Math.Clamp(2 * rate * slowdown, 1, Math.Min(partBytesMax, room));
+    private readonly long _windowBytes = SnapshotPart.WindowParts * partBytesMax;
     private readonly Duration _retryAfter = Duration.FromMilliseconds(500) * slowdown;
     private long _sent;
 
@@ -42,7 +45,7 @@ internal sealed class OutgoingSnapshot(long total, long rate, double slowdown = 
             return null;
         if (_progressAt == VirtualTime.Zero)
             _progressAt = now;
-        bool mayGo = now >= _nextAt && _sent < total && (_sent == Received || _sent - Received < SnapshotPart.WindowBytes);
+        bool mayGo = now >= _nextAt && _sent < total && (_sent == Received || _sent - Received < _windowBytes);
         return mayGo ? new SnapshotPart(_sent, Math.Min(_partBytes, total - _sent), total) : null;
     }
 

@@ -22,6 +22,9 @@ public sealed class SnapshotCourier<TState>(
     /// <summary>Most bytes of a snapshot that a frame holds.</summary>
     public long FrameRoom { get; init; } = long.MaxValue;
 
+    /// <summary>Size of the largest part in bytes; positive.</summary>
+    public long PartBytesMax { get; init; } = SnapshotPart.BytesMax;
+
     /// <summary>The states that are on their way.</summary>
     public IEnumerable<TState> States => _deliveries.Values.Select(d => d.State);
 
@@ -33,7 +36,7 @@ public sealed class SnapshotCourier<TState>(
     public void Begin(NodeId node, SnapshotMark mark, long total, TState state)
     {
         Cancel(node);
-        _deliveries[node] = new Delivery(mark, state, new OutgoingSnapshot(total, rate.Bytes, slowdown, FrameRoom));
+        _deliveries[node] = new Delivery(mark, state, new OutgoingSnapshot(total, rate.Bytes, slowdown, FrameRoom, PartBytesMax));
     }
 
     /// <summary>Ends a delivery, if there is one, without a report.</summary>

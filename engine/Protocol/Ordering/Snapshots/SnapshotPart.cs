@@ -10,7 +10,10 @@ public readonly record struct SnapshotPart(long Offset, long Length, long Total)
     public const long BytesMax = 256_000;
 
     /// <summary>Most bytes of a snapshot that are sent and not confirmed.</summary>
-    public const long WindowBytes = 4 * BytesMax;
+    public const long WindowBytes = WindowParts * BytesMax;
+
+    /// <summary>The same in parts of the largest size.</summary>
+    public const int WindowParts = 4;
 }
 
 /// <summary>What became of a part that was to be sent.</summary>

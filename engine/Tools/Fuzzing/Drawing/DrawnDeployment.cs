@@ -66,7 +66,7 @@ internal sealed class DrawnDeployment
         else
             entry.Always("cores", 1, 2, 2, 2, 2, 4, 4, 49, 128, _outline.IsFullSize ? 2.5 : 0.5);
         entry.Always("memory", "256MB", "256MB", "512MB", "1024MB", _outline.IsLive ? "512MB" : "16GB");
-        if (role == NodeRole.Slim)
+        if (role == NodeRole.Slim && !_outline.Has(Feature.Retention))
             entry.Sometimes("follow", "headers", "headers", "none");
         entry.Sometimes("storage.cache", "8MB", "64MB");
         entry.Sometimes("storage.writeBuffer", "1MB", "32MB");

@@ -13,7 +13,7 @@ internal sealed class DrawnDiskFaults(Swarm swarm, Outline outline)
     public IEnumerable<string> Draw()
     {
         List<string> faults = [];
-        for (int series = outline.HasDiskFaults ? swarm.Pick(Name, 1, 2, 3) : 0; series > 0; series--)
+        for (int series = outline.Has(Feature.DiskFaults) ? swarm.Pick(Name, 1, 2, 3) : 0; series > 0; series--)
         {
             string[] nodes = Targets();
             int at = swarm.Chance(Name, 0.1) ? 1 : 100 + swarm.Below(Name, outline.LoadMs * 2 / 3);
@@ -24,10 +24,20 @@ internal sealed class DrawnDiskFaults(Swarm swarm, Outline outline)
                 at += length + swarm.Pick(Name, 1, 5, 30, 100);
             }
         }
-        // Only an archive that has filled some segments can lose them to a wrong date.
-        if (outline.IsFull && outline.Slim.Nodes > 0 && swarm.Chance("late date", 0.8))
-            faults.Add($"{{ at: {outline.LoadMs - 600}ms, clock: slim-1, ahead: 31d, for: 500ms }}");
-        return [.. faults, .. CutsWhileWriting()];
+        return [.. faults, .. CutsWhileWriting(), .. WrongDates()];
+    }
+
+    /// <summary>The date is wrong until somebody sets it, or from some moment on. Archives depend on it most.</summary>
+    private IEnumerable<string> WrongDates()
+    {
+        const string Dates = "wrong dates";
+        if (!outline.Has(Feature.WrongDates))
+            return [];
+        int change = (outline.LoadMs / 5) + swarm.Below(Dates, outline.LoadMs / 2);
+        (int at, int length) = swarm.Chance(Dates, 0.5) ? (1, change) : (change, outline.LoadMs - change);
+        string error = $"{swarm.Pick(Dates, "ahead", "behind")}: {swarm.Pick(Dates, "2s", "1d", "31d", "400d")}";
+        string[] nodes = [.. outline.NodesOf("slim").Take(2), swarm.Pick(Dates, "business-1", "validator-1")];
+        return nodes.Select(node => $"{{ at: {at}ms, clock: {node}, {error}, for: {length}ms }}");
     }
 
     /// <summary>One validator after the other loses power, when writes have piled up before its hanging disk.</summary>
@@ -35,7 +45,7 @@ internal sealed class DrawnDiskFaults(Swarm swarm, Outline outline)
     {
         const int Hang = 100;
         const int Pause = 130;
-        for (int turn = 0, at = 400; outline.HasCutsWhileWriting && at < outline.LoadMs - Hang; turn++, at += Pause)
+        for (int turn = 0, at = 400; outline.Has(Feature.CutsWhileWriting) && at < outline.LoadMs - Hang; turn++, at += Pause)
         {
             string node = $"validator-{1 + (turn % outline.Validators.Nodes)}";
             yield return $"{{ at: {at}ms, stall: {node}, for: {Hang}ms }}";
@@ -46,11 +56,7 @@ internal sealed class DrawnDiskFaults(Swarm swarm, Outline outline)
     /// <summary>One node, or all of them.</summary>
     private string[] Targets()
     {
-        string[] nodes =
-        [
-            .. Enumerable.Range(1, outline.Validators.Nodes).Select(n => $"validator-{n}"), "business-1",
-            .. Enumerable.Range(1, Math.Min(2, outline.Slim.Nodes)).Select(n => $"slim-{n}"),
-        ];
+        string[] nodes = [.. outline.NodesOf("validator"), "business-1", .. outline.NodesOf("slim").Take(2)];
         return swarm.Chance(Name, 0.2) ? nodes : [outline.Slim.Nodes > 0 && swarm.Chance(Name, 0.5) ? "slim-1" : swarm.Pick(Name, nodes)];
     }
 

@@ -2,7 +2,7 @@ using Aurigraph.Units;
 
 namespace Aurigraph.Fuzzing.Drawing;
 
-/// <summary>Draws changes of members and faults that a network must survive.</summary>
+/// <summary>Draws faults that a network must survive.</summary>
 /// <param name="swarm">Receives the keys.</param>
 /// <param name="outline">The nodes and the length of the load.</param>
 internal sealed class DrawnFaults(Swarm swarm, Outline outline)
@@ -17,10 +17,10 @@ internal sealed class DrawnFaults(Swarm swarm, Outline outline)
     /// <summary>Draws the entries of <c>faults</c>.</summary>
     public void DrawPlanned()
     {
-        List<string> faults = outline.IsBusy ? [] : outline.HasStraggler ? [Straggler()] :
+        List<string> faults = outline.Has(Feature.Straggler) ? [Straggler()] :
         [
-            .. Members(), .. Storm(), .. Outage(), .. Lag(), .. Flapping(), .. new DrawnDiskFaults(swarm, outline).Draw(),
-            .. Upgrade(), .. LongCut(),
+            .. new DrawnProcedures(swarm, outline).Draw(), .. Storm(), .. Outage(), .. Lag(), .. Flapping(),
+            .. new DrawnDiskFaults(swarm, outline).Draw(), .. LongCut(),
         ];
         swarm.Keys.Set("faults", faults);
     }
@@ -28,7 +28,7 @@ internal sealed class DrawnFaults(Swarm swarm, Outline outline)
     /// <summary>Draws <c>chaos</c>, and the keys that depend on its kinds.</summary>
     public void DrawChaos()
     {
-        bool isBeyond = outline.IsStorm || outline.IsLive || outline.HasSequencer;
+        bool isBeyond = outline.Has(Feature.Storm) || outline.Has(Feature.Outage) || outline.IsLive || outline.Has(Feature.Sequencer);
         string[] allowed = [.. Kinds.Except(Unfit(isBeyond), StringComparer.Ordinal)];
         string[] some = [.. allowed.Where(kind => swarm.Chance($"kind {kind}", 0.5))];
         string[] kinds = some.Length > 0 ? some : allowed;
@@ -40,7 +40,7 @@ internal sealed class DrawnFaults(Swarm swarm, Outline outline)
             swarm.Always("chaos.every", "50ms", "100ms", "200ms", "400ms");
         swarm.Always("chaos.longest", "100ms", "300ms", "1s", "2s");
         // A drawn crash may be a power failure, which loses what was not synced.
-        if (!kinds.Contains("crash", StringComparer.Ordinal) && !outline.HasDiskFaults && swarm.Chance("no syncs", 0.1))
+        if (!kinds.Contains("crash", StringComparer.Ordinal) && !outline.NeedsSyncs && swarm.Chance("no syncs", 0.1))
             swarm.Always("storage.sync", "none");
     }
 
@@ -52,27 +52,14 @@ internal sealed class DrawnFaults(Swarm swarm, Outline outline)
         // The budget expects that this fault hits one validator, and that the load leaves half of the free memory.
         .. outline.IsFullSize || outline.Validators.NodesEach > 1 ? ["memory"] : Array.Empty<string>(),
         .. outline.IsLive ? ["slow", "duplicate"] : Array.Empty<string>(),
-        .. outline.HasSequencer ? ["diskError"] : Array.Empty<string>(),
+        .. outline.Has(Feature.Sequencer) ? ["diskError"] : Array.Empty<string>(),
     ];
-
-    private IEnumerable<string> Members()
-    {
-        if (outline.HasSequencer || outline.SubmitTo is "validator" or "leader")
-            yield break;
-        if (Validators > 3 && swarm.Chance("join", 0.25))
-            yield return $"{{ at: {100 + swarm.Below("join", 1_500)}ms, join: validator-{Validators} }}";
-        if (Validators > 4 && !outline.NeedsSupermajority && swarm.Chance("leave", 0.35))
-        {
-            string leaving = swarm.Pick("leave", "leader", "validator-1", "validator-2");
-            yield return $"{{ at: {100 + swarm.Below("leave", 1_500)}ms, leave: {leaving} }}";
-        }
-    }
 
     /// <summary>Faults that may hit a quorum. All of them end and none destroys durable data, so the network must still recover.</summary>
     private IEnumerable<string> Storm()
     {
         const string Name = "gust";
-        for (int count = outline.IsStorm ? swarm.Pick(Name, 2, 3, 6) : 0; count > 0; count--)
+        for (int count = outline.Has(Feature.Storm) ? swarm.Pick(Name, 2, 3, 6) : 0; count > 0; count--)
         {
             int at = 100 + swarm.Below(Name, outline.LoadMs - 400);
             if (swarm.Chance(Name, 0.4))
@@ -81,7 +68,7 @@ internal sealed class DrawnFaults(Swarm swarm, Outline outline)
                 continue;
             }
             double share = swarm.Pick(Name, 0.3, 0.6, 1);
-            IEnumerable<string> nodes = Enumerable.Range(1, Validators).Select(n => $"validator-{n}").Append("business-1");
+            IEnumerable<string> nodes = outline.NodesOf("validator").Append("business-1");
             foreach (string node in nodes.Where(_ => swarm.Chance(Name, share)))
             {
                 // With a hanging disk, the crash loses more writes.
@@ -98,14 +85,15 @@ internal sealed class DrawnFaults(Swarm swarm, Outline outline)
     private IEnumerable<string> Outage()
     {
         const string Name = "outage";
-        if (!outline.HasOutage)
+        if (!outline.Has(Feature.Outage))
             yield break;
         int at = 100 + swarm.Below(Name, outline.LoadMs / 2);
         int length = outline.TimeoutMs * swarm.Pick(Name, 10, 100);
-        int spared = Validators - (outline.NeedsSupermajority ? QuorumRule.Supermajority : QuorumRule.Majority).Size(Validators);
+        int spared = Validators - (outline.Has(Feature.Supermajority) ? QuorumRule.Supermajority : QuorumRule.Majority).Size(Validators);
         int first = swarm.Below(Name, Validators);
-        int lead = outline.HasEarlyLoss ? outline.LoadMs / 3 : 0;
-        string origins = string.Join(", ", Enumerable.Range(1, outline.Business.Nodes).Select(n => $"business-{n}"));
+        // One validator may leave earlier, and so miss entries that the others commit.
+        int lead = swarm.Chance(Name, 0.6) ? outline.LoadMs / 3 : 0;
+        string origins = string.Join(", ", outline.NodesOf("business"));
         for (int down = 0; down <= spared; down++)
         {
             (int from, int away) = down == 0 ? (at, lead + length) : (at + lead, length + (100 * outline.TimeoutMs));
@@ -121,14 +109,14 @@ internal sealed class DrawnFaults(Swarm swarm, Outline outline)
     private IEnumerable<string> Lag()
     {
         const string Name = "lag";
-        if (!outline.IsLive && !swarm.Chance(Name, outline.IsFullSize ? 0.85 : 0.15))
+        if (!outline.Has(Feature.Lag))
             return [];
         string observer = outline.Slim.Nodes > 0 ? "slim-1" : "business-1";
         string node = swarm.Pick(Name, observer, observer, "business-1", $"validator-{Math.Min(2, Validators)}");
         int at = (outline.LoadMs / 10) + swarm.Below(Name, outline.LoadMs / 10);
         int length = outline.LoadMs * swarm.Pick(Name, 5, 7) / 10;
         string fault = swarm.Pick(Name, "pause", "isolate", "stall", "crash", "restart");
-        return (outline.HasSequencer ? "pause" : fault) switch
+        return (outline.Has(Feature.Sequencer) ? "pause" : fault) switch
         {
             "crash" => [$"{{ at: {at}ms, crash: {node}, restartAfter: {length}ms, disk: {DiskAfterLag(node)} }}"],
             "restart" => [$"{{ at: {at}ms, crash: {node} }}", $"{{ at: {at + length}ms, restart: {node} }}"],
@@ -139,34 +127,16 @@ internal sealed class DrawnFaults(Swarm swarm, Outline outline)
     /// <summary>A validator that lost its disk is added again by a quorum of the others, so it must be the only one that is gone.</summary>
     private string DiskAfterLag(string node)
     {
-        bool canBeSpared = !node.StartsWith("validator", StringComparison.Ordinal) || (Validators == 3 && !outline.NeedsSupermajority);
+        bool canBeSpared = !node.StartsWith("validator", StringComparison.Ordinal)
+            || (outline.CanSpareValidator && !outline.Has(Feature.Repairs));
         return swarm.Pick("disk after the lag", "kept", "torn", canBeSpared ? "wiped" : "kept");
-    }
-
-    /// <summary>The nodes restart one after the other with the newest protocol version. Sometimes one of them is left behind.</summary>
-    private IEnumerable<string> Upgrade()
-    {
-        const string Name = "upgrade";
-        if (!outline.StartsOlder || outline.HasSequencer)
-            yield break;
-        (string Role, Placement Place)[] roles =
-            [("validator", outline.Validators), ("business", outline.Business), ("slim", outline.Slim)];
-        List<string> nodes = [.. roles.SelectMany(r => Enumerable.Range(1, r.Place.Nodes).Select(n => $"{r.Role}-{n}"))];
-        int step = Math.Max(1, outline.LoadMs / swarm.Pick(Name, 2, 4) / nodes.Count);
-        int left = swarm.Chance(Name, 0.2) ? 1 : 0;
-        for (int at = 100 + swarm.Below(Name, outline.LoadMs / 4); nodes.Count > left; at += step)
-        {
-            string node = swarm.Pick(Name, [.. nodes]);
-            nodes.Remove(node);
-            yield return $"{{ at: {at}ms, crash: {node}, restartAfter: {swarm.Pick(Name, 1, 10, 30)}ms, upgrade: true }}";
-        }
     }
 
     /// <summary>A business node is cut off for longer than it may stay ready.</summary>
     private IEnumerable<string> LongCut()
     {
         const string Name = "long cut";
-        if (outline.IsFull && swarm.Chance(Name, 0.1))
+        if (outline.IsFull && swarm.Chance(Name, 0.06))
             yield return $"{{ at: {100 + swarm.Below(Name, outline.LoadMs / 2)}ms, isolate: business-1, for: {swarm.Pick(Name, 4, 9)}s }}";
     }
 
@@ -180,7 +150,7 @@ internal sealed class DrawnFaults(Swarm swarm, Outline outline)
     private IEnumerable<string> Flapping()
     {
         const string Name = "flapping";
-        if (!swarm.Chance(Name, 0.05))
+        if (!outline.Has(Feature.Flapping))
             yield break;
         int every = outline.TimeoutMs * swarm.Pick(Name, 1, 3);
         yield return $"{{ from: {swarm.Pick(Name, 100, 500)}ms, every: {every}ms, until: {outline.LoadMs}ms, " +

@@ -7,8 +7,9 @@ namespace Aurigraph.Fuzzing.Drawing;
 /// common.</summary>
 internal static class DrawnMix
 {
-    private const double Share = 0.15;
-    private const double CrowdedShare = 0.7;
+    /// <summary>Room for the smallest call with a short signature.</summary>
+    public const int BytesMin = 250;
+
     private const int NamedMax = 6;
 
     /// <summary>Draws the keys.</summary>
@@ -20,8 +21,7 @@ internal static class DrawnMix
         long room = new[] { drawn.Batching.MaxBytes, drawn.Mempool.MaxBytes, drawn.Batching.Window }.Min()!.Value.Bytes
             - drawn.Crypto.SignatureSize.Bytes;
         int least = CallLimits.SizeOf(NamedMax, Payments.DataBytes);
-        bool fits = room >= least && drawn is { Application: null, Workload.Accounts.Count: >= NamedMax };
-        if (!fits || outline.IsFullSize || outline.IsBusy || outline.StartsOlder || !swarm.Chance("has mix", Share))
+        if (!outline.Has(Feature.Calls))
             return;
         int kinds = swarm.Pick("kinds", 1, 2, 2, 4);
         KeyTree KindAt(int number)
@@ -31,7 +31,8 @@ internal static class DrawnMix
             kind.Always("share", 1.0 / kinds);
             if (number == 2)
                 return kind.Keys; // Plain transfers.
-            kind.Always("size", $"{Math.Min(room, kind.Pick("bytes", least, 250, 600, 3_000))}B");
+            int bytes = outline.IsFullSize ? outline.TransactionBytes : kind.Pick("bytes", least, 250, 600, 3_000);
+            kind.Always("size", $"{Math.Min(room, bytes)}B");
             kind.Always("cpu", "0us", "100us", "200us", "200us");
             kind.Always("reads", 0, 1, 3);
             if (kind.Always("writes", 0, 1, 2, 2, 2, 3) == 0 || !kind.Chance("hot", 0.7))
@@ -42,17 +43,5 @@ internal static class DrawnMix
         }
         swarm.Keys.Set("workload.mix", Enumerable.Range(1, kinds).Select(KindAt).ToArray());
         swarm.Always("node.applyParallelism", 1, 2, 3, 8, 16);
-        if (outline.IsFull && swarm.Chance("crowded batches", CrowdedShare))
-            CrowdBatches(swarm);
-    }
-
-    /// <summary>At the low rates of most seeds, a batch has one transaction and so no conflict. Only irregular transactions depend on
-    /// what they read.</summary>
-    private static void CrowdBatches(Swarm swarm)
-    {
-        swarm.Keys.Set("batching.maxTransactions", 100);
-        swarm.Keys.Set("batching.maxDelay", "150ms");
-        swarm.Keys.Set("simulation.irregular", 0.3);
-        swarm.Keys.Set("workload.accounts.skew.zipf", 2);
     }
 }

@@ -10,12 +10,14 @@ internal sealed class DrawnSettings(Swarm swarm, Outline outline)
 {
     private int Timeout => outline.TimeoutMs;
 
+    private bool AreNoncesOrdered => outline.Has(Feature.OrderedNonces);
+
     /// <summary>Draws all of them.</summary>
     public void Draw()
     {
         Links();
         Connections();
-        if (outline.HasSequencer)
+        if (outline.Has(Feature.Sequencer))
             swarm.Always("consensus.protocol", "sequencer");
         else
             Elections();
@@ -29,17 +31,6 @@ internal sealed class DrawnSettings(Swarm swarm, Outline outline)
             RealProcesses();
         Clients();
         Detail();
-        if (outline.IsBusy)
-            RoomForTransfers();
-    }
-
-    /// <summary>Small batches and segments would make a busy seed slow, and a client needs irregular transfers to run at all.</summary>
-    private void RoomForTransfers()
-    {
-        swarm.Keys.Set("batching.maxTransactions", 100_000);
-        swarm.Keys.Set("batching.maxDelay", "50ms");
-        swarm.Keys.Set("simulation.segmentSize", "1MB");
-        swarm.Keys.Set("simulation.irregular", 0.01);
     }
 
     /// <summary>Small segments and a short retention make the rare paths of the stores common.</summary>
@@ -52,17 +43,21 @@ internal sealed class DrawnSettings(Swarm swarm, Outline outline)
             return;
         }
         swarm.Always("simulation.detail", "full");
-        if (outline.HasCutsWhileWriting)
+        if (outline.Has(Feature.CutsWhileWriting) || swarm.Chance("segments by time", 0.3))
             swarm.Always("simulation.segmentSize", SegmentThatFillsIn(100), SegmentThatFillsIn(200));
         else
             swarm.Always("simulation.segmentSize", "1KB", "2KB", "8KB", "8KB", "30KB", "200KB");
-        swarm.Always("simulation.irregular", 0, 0.1, 0.3, 0.6);
-        if (outline.StartsOlder)
+        if (outline.Has(Feature.IrregularTransactions))
+            swarm.Always("simulation.irregular", 0.1, 0.3, 0.6);
+        if (outline.Has(Feature.Founding))
+            swarm.Always("simulation.founding", true);
+        DrawnConstants.Draw(swarm, outline);
+        if (outline.Has(Feature.OlderVersion))
             swarm.Always("live.protocolVersion", ProtocolVersions.Oldest, ProtocolVersions.WithNotices, ProtocolVersions.Newest - 1);
-        if (swarm.Chance("has retention", 0.7))
+        if (outline.Has(Feature.Retention))
             swarm.Always("storage.retention", "200ms", "1s", "30d");
         // A crash can meet a start only if that takes time.
-        if (outline.HasDiskFaults && swarm.Chance("slow start", 0.5))
+        if (outline.NeedsSyncs && swarm.Chance("slow start", 0.5))
             swarm.Always("runtime.startup", "3ms", "10ms");
     }
 
@@ -124,7 +119,7 @@ internal sealed class DrawnSettings(Swarm swarm, Outline outline)
         else if (swarm.Chance("leases", 0.4))
             swarm.Always("consensus.leaseReads", true);
         swarm.Sometimes("consensus.clockDrift", 0, 0.2);
-        if (outline.NeedsSupermajority)
+        if (outline.Has(Feature.Supermajority))
             swarm.Always("consensus.quorum", "supermajority");
         // A leader must be able to write its largest batch within this time.
         swarm.Sometimes("consensus.diskStallTimeout", $"{(outline.IsFullSize ? 1_000 : Timeout)}ms");
@@ -133,7 +128,7 @@ internal sealed class DrawnSettings(Swarm swarm, Outline outline)
     private void Replication()
     {
         swarm.Always("consensus.heartbeat", $"{Timeout / 3}ms", $"{Timeout / 4}ms", $"{Timeout / 6}ms");
-        if (swarm.Chance("bodies from the leader", outline.IsFullSize ? 0.5 : 0.25))
+        if (outline.Has(Feature.LeaderBodies))
             swarm.Always("consensus.dissemination", "leader");
         swarm.Sometimes("consensus.maxInflightAppends", 1, 2, 8);
         swarm.Sometimes("consensus.maxAppendEntries", 2, 5, 20);
@@ -141,10 +136,8 @@ internal sealed class DrawnSettings(Swarm swarm, Outline outline)
         swarm.Sometimes("consensus.maxUncommittedBytes", outline.RoomFor(4), outline.RoomFor(40), "5GB");
         swarm.Sometimes("consensus.appendDelay", "1ms", "5ms", "10ms");
         swarm.Sometimes("consensus.promotionLag", 1, 10);
-        if (outline.HasEarlyLoss || outline.HasCutsWhileWriting)
-            swarm.Always("consensus.retainedEntries", 1);
-        else if (swarm.Chance("short log", outline.HasDiskFaults ? 0.7 : 0.35))
-            swarm.Always("consensus.retainedEntries", 1, 10, 50);
+        if (outline.Has(Feature.ShortLog))
+            swarm.Always("consensus.retainedEntries", 1, 1, 1, 4, 10, 50);
     }
 
     private void Batches()
@@ -154,14 +147,23 @@ internal sealed class DrawnSettings(Swarm swarm, Outline outline)
             swarm.Always("batching.policy", "waiting");
             swarm.Always("batching.underWay", 1, 3);
         }
-        swarm.Always("batching.maxTransactions", 1, 5, 20, 100, 100_000, 100_000);
-        swarm.Always("batching.maxDelay", "1ms", "2ms", "5ms", "10ms", "20ms", outline.IsFullSize ? "400ms" : "30ms", "50ms");
+        if (outline.Has(Feature.CrowdedBatches))
+        {
+            swarm.Always("batching.maxTransactions", 20, 100, 100_000);
+            swarm.Always("batching.maxDelay", "50ms", "150ms", outline.IsFullSize ? "400ms" : "150ms");
+        }
+        else
+        {
+            swarm.Always("batching.maxTransactions", 1, 5, 20, 100, 100_000, 100_000);
+            swarm.Always("batching.maxDelay", "1ms", "2ms", "5ms", "10ms", "20ms", "30ms");
+        }
         swarm.Sometimes("batching.maxBytes", outline.RoomFor(1), outline.RoomFor(3), "100MB");
         string? scheme = swarm.Sometimes("crypto.scheme", "none", "none", "ecdsa-p256", "ml-dsa-44", "ml-dsa-65", "ml-dsa-87");
         bool hasLongSignatures = scheme?.StartsWith("ml-dsa", StringComparison.Ordinal) == true;
         // An outage tests flow control only if it fills the window. A narrow one would not hold a long signature.
-        if (outline.HasOutage && !hasLongSignatures && swarm.Chance("narrow window", 0.7))
-            swarm.Always("batching.window", $"{4L * outline.TransactionBytes}B", $"{12L * outline.TransactionBytes}B");
+        long bytes = Math.Max(outline.TransactionBytes, outline.Has(Feature.Calls) ? DrawnMix.BytesMin : 0);
+        if (outline.Has(Feature.Outage) && !hasLongSignatures && swarm.Chance("narrow window", 0.7))
+            swarm.Always("batching.window", $"{4 * bytes}B", $"{12 * bytes}B");
         else
             swarm.Sometimes("batching.window", outline.RoomFor(2), outline.RoomFor(10), outline.IsLive ? "73MB" : "1250MB");
         if (outline.IsFullSize)
@@ -177,7 +179,7 @@ internal sealed class DrawnSettings(Swarm swarm, Outline outline)
     {
         if (outline.Slim.Nodes == 0)
             return;
-        if (outline.Slim.Nodes > 2 && swarm.Chance("tree", 0.8))
+        if (outline.Has(Feature.Relays) || (outline.IsLive && outline.Slim.Nodes > 2))
         {
             swarm.Always("observers.dissemination", "tree");
             swarm.Always("observers.fanOut", 2, 2, 3);
@@ -187,22 +189,23 @@ internal sealed class DrawnSettings(Swarm swarm, Outline outline)
 
     private void Storage()
     {
-        string state = outline.State;
-        if (state != "disk")
+        bool isWhole = AreNoncesOrdered || outline.Has(Feature.WholeCheckpoints);
+        if (!outline.Has(Feature.BalancesOnDisk))
             swarm.Always("storage.state", "memory");
-        if (outline.HasCutsWhileWriting)
+        // Frequent checkpoints let the log reuse files that it has only just given up.
+        if (isWhole && outline.Has(Feature.CutsWhileWriting))
             swarm.Always("storage.checkpointInterval", "50ms");
-        else if (state is "whole" or "ordered")
-            swarm.Always("storage.checkpointInterval", "50ms", "200ms", "1s", "5s", "30s");
-        swarm.Always("storage.nonces", state == "ordered" ? "ordered" : "any");
-        swarm.Sometimes("storage.engine", "leveldb", state is "disk" or "changes" ? "memory" : "rocksdb");
+        else if (isWhole)
+            swarm.Always("storage.checkpointInterval", "50ms", "200ms", "200ms", "1s", "5s", "30s");
+        swarm.Always("storage.nonces", AreNoncesOrdered ? "ordered" : "any");
+        swarm.Sometimes("storage.engine", "leveldb", isWhole ? "rocksdb" : "memory");
         swarm.Always("storage.cache", "1MB", "32MB", "64MB", outline.IsLive ? "200MB" : "2GB");
         swarm.Always("storage.writeBuffer", "256KB", "16MB", "32MB", outline.IsLive ? "64MB" : "4096MB");
         swarm.Sometimes("storage.writeBuffers", 1, 4);
         swarm.Sometimes("storage.compression", "none");
         swarm.Sometimes("storage.bloomFilterBits", 0, 20);
         swarm.Sometimes("storage.writeAmplification", 1, 30);
-        Accounts(state == "ordered");
+        Accounts(AreNoncesOrdered);
     }
 
     /// <summary>A snapshot of all accounts takes at most some seconds, so that a run has time for several.</summary>
@@ -211,9 +214,12 @@ internal sealed class DrawnSettings(Swarm swarm, Outline outline)
         // With ordered nonces, each node needs a payer of its own.
         int few = areOrdered ? 100 : 10;
         int accounts = outline.IsFullSize ? swarm.Always("workload.accounts.count", 1_000, 10_000, outline.IsLive ? 100_000 : 1_000_000)
-            : outline.IsFull ? swarm.Always("workload.accounts.count", few, few, 600, areOrdered ? 3_000 : 1_000)
+            : outline.IsFull ? swarm.Always("workload.accounts.count", few, few, 100, 600, 3_000)
             : swarm.Always("workload.accounts.count", few, 1_000, 1_000, 10_000);
-        swarm.Sometimes("workload.accounts.skew.zipf", 0.5, 2);
+        if (outline.Has(Feature.CrowdedBatches))
+            swarm.Always("workload.accounts.skew.zipf", 1, 2, 2);
+        else
+            swarm.Sometimes("workload.accounts.skew.zipf", 0.5, 2);
         swarm.Sometimes("workload.accounts.existing", 0, 0.5);
         if (accounts <= 10_000 && !outline.IsFull && swarm.Chance("size of the state", 0.5))
             swarm.Always("storage.dataSize", "1MB");
@@ -247,7 +253,8 @@ internal sealed class DrawnSettings(Swarm swarm, Outline outline)
         swarm.Sometimes("costs.diskReadIops", "60K/s", "1M/s");
         swarm.Sometimes("costs.diskReadLatency", "40us", "100us");
         swarm.Sometimes("costs.diskQueueDepth", 32, 80);
-        swarm.Sometimes("storage.retention", "1s", "1h");
+        if (!outline.IsFull)
+            swarm.Sometimes("storage.retention", "1s", "1h");
     }
 
     private void Load()
@@ -268,7 +275,8 @@ internal sealed class DrawnSettings(Swarm swarm, Outline outline)
         string burst = $"{{ burst: {{ factor: {factor}, on: {400 / factor}ms, off: {200 * factor}ms }} }}";
         string closed = $"{{ closed: {{ clients: {swarm.Pick("clients", 2, 50)}, think: {swarm.Pick("think", 1, 30)}ms, " +
             $"timeout: {swarm.Pick("patience", 100, 1_000)}ms }} }}";
-        swarm.Sometimes("workload.arrival", "constant", burst, closed);
+        // Queries follow the rate of the load, which waiting clients do not have.
+        swarm.Sometimes("workload.arrival", "constant", burst, outline.Has(Feature.Queries) ? burst : closed);
     }
 
     private void RealProcesses()
@@ -284,11 +292,11 @@ internal sealed class DrawnSettings(Swarm swarm, Outline outline)
             swarm.Always("workload.retry.max", 1, 2);
             swarm.Sometimes("workload.retry.timeout", "300ms", "1s");
         }
-        else if (outline.State == "ordered")
+        else if (AreNoncesOrdered)
         {
             swarm.Sometimes("workload.client.resend", true, true, true, false);
         }
-        if (!swarm.Chance("operations", outline.IsFullSize ? 0.2 : 0.6))
+        if (!outline.Has(Feature.Operations))
             return;
         if (swarm.Always("workload.operations.model", "register", "key-value") == "key-value")
             swarm.Sometimes("workload.operations.keys", 1, 10);

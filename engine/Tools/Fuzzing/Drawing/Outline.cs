@@ -1,49 +1,32 @@
 namespace Aurigraph.Fuzzing.Drawing;
 
-/// <summary>The choices of a seed that many keys must fit: its nodes, its pace and the size of its load.</summary>
+/// <summary>The choices of a seed that many keys must fit: its features, its nodes, its pace and the size of its load.</summary>
 internal sealed class Outline
 {
     /// <summary>The largest signature, that of ML-DSA-87, rounded up.</summary>
     private const int SignatureBytesMax = 5_000;
 
-    /// <summary>More transactions a second cost time, and only a busy seed needs them.</summary>
+    /// <summary>More transactions a second only cost time, because a seed can lower the constants that they would exceed.</summary>
     private const int RateMax = 400;
+
+    private readonly IReadOnlySet<Feature> _features;
 
     /// <summary>Draws the choices.</summary>
     /// <param name="swarm">The scenario.</param>
-    /// <param name="isLive">Whether real processes on two cores must be able to run it.</param>
-    /// <param name="mayBeFull">Whether it may be simulated in full detail.</param>
-    public Outline(Swarm swarm, bool isLive, bool mayBeFull)
+    /// <param name="space">The features that it may have.</param>
+    /// <param name="seed">The seed.</param>
+    public Outline(Swarm swarm, FeatureSpace space, ulong seed)
     {
-        IsLive = isLive;
-        IsFullSize = isLive || swarm.Chance("full size", 0.3);
-        IsStorm = !isLive && swarm.Chance("storm", IsFullSize ? 0.2 : 0.4);
-        HasOutage = IsStorm && swarm.Chance("outage", 0.4);
-        HasEarlyLoss = HasOutage && swarm.Chance("early loss", 0.6);
-        HasSequencer = !isLive && !IsStorm && swarm.Chance("sequencer", 0.03);
-        IsFull = mayBeFull && !IsFullSize && swarm.Chance("full detail", 0.85);
-        HasDiskFaults = IsFull && !HasSequencer && swarm.Chance("has disk faults", 0.7);
-        State = swarm.Pick("state", "disk", "disk", "changes", "whole", "ordered", "ordered");
-        HasCutsWhileWriting = HasDiskFaults && State is "whole" or "ordered" && swarm.Chance("cuts while writing", 0.5);
-        StartsOlder = IsFull && swarm.Chance("older version", 0.25);
-        NeedsSupermajority = !HasSequencer && swarm.Chance("supermajority", 0.15);
-        SubmitTo = !swarm.IsOn("submitTo") ? "business"
-            : isLive ? swarm.Pick("submitTo", "validator", "slim") : swarm.Pick("submitTo", "validator", "slim", "leader");
-        (Validators, Business, Slim) = isLive ? FewNodes(swarm) : Nodes(swarm);
-        bool canSpareOne = !HasSequencer && Validators.Nodes >= (NeedsSupermajority ? 4 : 3);
-        HasStraggler = IsFull && canSpareOne && !IsStorm && !HasDiskFaults && !StartsOlder && swarm.Chance("straggler", 0.35);
-        IsBusy = IsFull && State == "ordered" && SubmitTo == "business" && Validators.Nodes <= 5 && Business.Nodes <= 3
-            && !HasSequencer && !HasDiskFaults && !HasStraggler && !IsStorm && swarm.Chance("busy", 0.7);
-        if (isLive)
+        (_features, IsLive) = (space.Of(seed), space == FeatureSpace.Live);
+        SubmitTo = Has(Feature.SlimNodesAdmit) ? "slim"
+            : !Has(Feature.ValidatorsAdmit) ? "business"
+            : IsLive ? "validator" : swarm.Pick("submitTo", "validator", "leader");
+        (Validators, Business, Slim) = IsLive ? FewNodes(swarm) : Nodes(swarm);
+        if (IsLive)
         {
             (TimeoutMs, LoadMs) = (swarm.Pick("timeout", 700, 1_000), 6_000);
             TransactionBytes = swarm.Pick("transaction", 64_000, 250_000, 1_000_000);
             Rate = swarm.Pick("bytes a second", 12_000_000, 20_000_000) / TransactionBytes;
-        }
-        else if (IsBusy)
-        {
-            (TimeoutMs, LoadMs, TransactionBytes, Rate) = (300, 4_000, 32, 7_000);
-            swarm.KeepDefaults();
         }
         else if (IsFullSize)
         {
@@ -55,58 +38,27 @@ internal sealed class Outline
         {
             (TimeoutMs, LoadMs) = (swarm.Pick("timeout", 50, 120, 120, 300), swarm.Pick("load", 1_600, 2_000, 3_000));
             TransactionBytes = swarm.Pick("transaction", 32, 64, 250, 250, 2_000);
-            Rate = HasEarlyLoss ? swarm.Pick("rate", 100, 200) : swarm.Pick("rate", 10, 20, 20, 50, 50, 100, RateMax);
-            // Few cuts meet the start of a segment, so it takes many cuts, each with writes to interrupt.
-            if (HasCutsWhileWriting)
-                (LoadMs, Rate) = (5_000, Math.Clamp(Rate, 50, 100));
+            // An application's bugs show with the number of its calls.
+            Rate = space == FeatureSpace.OfApplications ? swarm.Pick("rate", 100, 200, RateMax)
+                : swarm.Pick("rate", 10, 20, 20, 50, 50, 100, 100, RateMax);
         }
     }
 
     /// <summary>Whether the scenario has only what live runs support.</summary>
     public bool IsLive { get; }
 
-    /// <summary>Whether windows and backlogs have the sizes of a plan for a million transactions a second. Large transactions fill them
-    /// with few events. Otherwise transactions are small, and limits are often tiny.</summary>
-    public bool IsFullSize { get; }
+    /// <summary>Whether it has <see cref="Feature.FullSize"/>. Otherwise transactions are small, and limits are often tiny.</summary>
+    public bool IsFullSize => Has(Feature.FullSize);
 
-    /// <summary>Whether it has <c>simulation.detail: full</c>. The bytes of a full-size load would take too long.</summary>
-    public bool IsFull { get; }
+    /// <summary>Whether it has <see cref="Feature.FullDetail"/>.</summary>
+    public bool IsFull => Has(Feature.FullDetail);
 
-    /// <summary>Whether it has series of power cuts and failing disks. The nodes must sync then.</summary>
-    public bool HasDiskFaults { get; }
+    /// <summary>Whether its planned faults include power cuts or lost files. The nodes must sync then.</summary>
+    public bool NeedsSyncs => Has(Feature.DiskFaults) || Has(Feature.CutsWhileWriting) || Has(Feature.Repairs);
 
-    /// <summary>Where balances are kept: on <c>disk</c>, or in memory with checkpoints of <c>changes</c>, <c>whole</c> ones, or whole ones
-    /// and <c>ordered</c> nonces.</summary>
-    public string State { get; }
-
-    /// <summary>Whether validators often lose power while they write. They then compact their logs often, so that a new segment
-    /// reuses a file that was only just given up.</summary>
-    public bool HasCutsWhileWriting { get; }
-
-    /// <summary>Whether its nodes start with an older protocol version.</summary>
-    public bool StartsOlder { get; }
-
-    /// <summary>Whether faults may hit a quorum. All of them then end, and none destroys durable data.</summary>
-    public bool IsStorm { get; }
-
-    /// <summary>Whether the quorum is gone for many election timeouts.</summary>
-    public bool HasOutage { get; }
-
-    /// <summary>Whether one validator leaves before the outage, and misses enough entries to need a snapshot.</summary>
-    public bool HasEarlyLoss { get; }
-
-    /// <summary>Whether its only fault is a follower that falls far behind, so that subscribers must turn to another validator.</summary>
-    public bool HasStraggler { get; }
-
-    /// <summary>Whether it has no faults, but so many real transfers that a node can forget their outcomes before a client asks for
-    /// them.</summary>
-    public bool IsBusy { get; }
-
-    /// <summary>Whether the protocol is the sequencer, which survives no crash and holds no elections.</summary>
-    public bool HasSequencer { get; }
-
-    /// <summary>Whether a quorum is more than two thirds.</summary>
-    public bool NeedsSupermajority { get; }
+    /// <summary>Whether one validator may lose its data. A quorum of the others must add it again, so the members must not
+    /// change.</summary>
+    public bool CanSpareValidator => Validators.Nodes >= ValidatorsToSpareOne && !Has(Feature.MemberChanges);
 
     /// <summary>The value of <c>workload.submitTo</c>.</summary>
     public string SubmitTo { get; }
@@ -132,23 +84,36 @@ internal sealed class Outline
     /// <summary>Transactions offered per second.</summary>
     public int Rate { get; }
 
+    private int ValidatorsToSpareOne => Has(Feature.Supermajority) ? 4 : 3;
+
+    /// <summary>Whether the seed has a feature.</summary>
+    public bool Has(Feature feature) => _features.Contains(feature);
+
+    /// <summary>The names of the nodes of a role: <c>validator</c>, <c>business</c> or <c>slim</c>.</summary>
+    public string[] NodesOf(string role)
+    {
+        Placement placement = role == "validator" ? Validators : role == "business" ? Business : Slim;
+        return [.. Enumerable.Range(1, placement.Nodes).Select(number => $"{role}-{number}")];
+    }
+
     /// <summary>A size that holds so many transactions with any signature.</summary>
     public string RoomFor(int transactions) => $"{(long)transactions * (TransactionBytes + SignatureBytesMax)}B";
 
     private (Placement, Placement, Placement) FewNodes(Swarm swarm) => (
         new Placement(3, 1),
         swarm.Pick("business", new Placement(1, 1), new Placement(1, 1), new Placement(1, 2), new Placement(2, 1)),
-        new Placement(SubmitTo == "slim" || swarm.Chance("slim", 0.7) ? 1 : 0, swarm.Pick("slim in a container", 1, 1, 3)));
+        new Placement(Has(Feature.Archives) ? 1 : 0, swarm.Pick("slim in a container", 1, 1, 3)));
 
     private (Placement, Placement, Placement) Nodes(Swarm swarm)
     {
-        int together = swarm.Chance("validators share", 0.1) ? swarm.Pick("validators in a container", 2, 3) : 1;
-        int validators = together > 1 ? 3
-            : IsFullSize ? swarm.Pick("validators", 3, 3, 3, 4, 5) : swarm.Pick("validators", 1, 3, 3, 3, 3, 4, 5, 5, 5, 5, 6, 7, 9);
+        int together = swarm.Chance("validators share", 0.06) ? swarm.Pick("validators in a container", 2, 3) : 1;
+        int drawn = IsFullSize ? swarm.Pick("validators", 3, 3, 3, 4, 5) : swarm.Pick("validators", 1, 3, 3, 3, 3, 3, 3, 4, 5, 5, 5, 7, 9);
+        int least = Has(Feature.MemberChanges) ? swarm.Pick("members", 4, 5, 5) : Has(Feature.Straggler) ? ValidatorsToSpareOne : 1;
         // A seed with very many nodes takes as long as dozens of others.
-        Placement business = !IsFullSize && swarm.Chance("many business", 0.015) ? new Placement(swarm.Pick("business", 8, 24, 64), 1)
+        Placement business = !IsFullSize && swarm.Chance("many business", 0.01) ? new Placement(swarm.Pick("business", 8, 24, 64), 1)
             : new Placement(swarm.Pick("business", 1, 1, 2, 3), swarm.Chance("business share", 0.1) ? swarm.Pick("business", 2, 3) : 1);
-        int slim = SubmitTo == "slim" || swarm.Chance("slim", IsFullSize ? 0.6 : 0.3) ? swarm.Pick("slim", 1, 1, 2, 2, 4, 7) : 0;
-        return (new Placement(validators, together), business, new Placement(slim, slim < 3 && swarm.Chance("slim share", 0.2) ? 2 : 1));
+        int slim = Has(Feature.Relays) ? swarm.Pick("slim", 3, 4, 7) : Has(Feature.Archives) ? swarm.Pick("slim", 1, 2, 2) : 0;
+        return (new Placement(together > 1 ? 3 : Math.Max(least, drawn), together), business,
+            new Placement(slim, slim < 3 && swarm.Chance("slim share", 0.1) ? 2 : 1));
     }
 }

@@ -9,7 +9,7 @@ internal sealed class Swarm
 {
     private readonly SeededGenerator _generator;
     private readonly Dictionary<string, SeededGenerator> _byName = new(StringComparer.Ordinal);
-    private double _share;
+    private readonly double _share;
 
     /// <summary>Begins the scenario of a seed.</summary>
     public Swarm(ulong seed)
@@ -25,9 +25,6 @@ internal sealed class Swarm
 
     /// <summary>Begins an item of a list, which has keys of its own.</summary>
     public Swarm Item(string name) => new(_generator.Derive(name), _share);
-
-    /// <summary>Leaves all further optional keys at their defaults.</summary>
-    public void KeepDefaults() => _share = 0;
 
     /// <summary>Whether this seed uses a key or a feature. Ask once for each name.</summary>
     public bool IsOn(string name) => Chance($"uses {name}", _share);

@@ -24,7 +24,7 @@ internal sealed class LiveFaultAppliers : IFaultAppliers<LiveFaultApplier?>
     /// <inheritdoc/>
     public LiveFaultApplier? For(CrashFault fault)
     {
-        if (fault.Upgrades || fault.Disk is DiskAfterCrash.Unsynced or DiskAfterCrash.Restored)
+        if (fault.Upgrades || fault.Repair is not null || fault.Disk is DiskAfterCrash.Unsynced or DiskAfterCrash.Restored)
             return null;
         return (run, now) => run.OnTargetAsync(fault, fault.Target, now, (nodes, at) =>
         {

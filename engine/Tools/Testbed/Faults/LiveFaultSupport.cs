@@ -34,6 +34,7 @@ public static class LiveFaultSupport
         string reason = fault switch
         {
             CrashFault { Upgrades: true } => "all nodes of a live run start from one scenario, so none can be upgraded",
+            CrashFault { Repair: not null } => "only a simulation has an operator who repairs data folders",
             CrashFault { Disk: DiskAfterCrash.Restored } => "`disk: restored` matters only before a power failure",
             CrashFault => "`disk: unsynced` needs a power failure, and a killed process loses no write that it has made",
             DiskErrorFault => "`requests: syncs` needs a disk that fails behind the page cache",

@@ -1,10 +1,10 @@
 using Aurigraph.Applications;
 using Aurigraph.Applications.Schedules;
-using Aurigraph.Live.Intake;
 using Aurigraph.Node.Calls;
 using Aurigraph.Node.Ledger;
 using Aurigraph.Node.Transactions;
 using Aurigraph.Storage.Folders;
+using Aurigraph.Worlds.Intake;
 
 namespace Aurigraph.Live.Export;
 

@@ -1,11 +1,11 @@
 using System.Threading.Channels;
 using Aurigraph.Live.Endpoints.Transactions;
-using Aurigraph.Live.Intake;
 using Aurigraph.Node.Intake;
 using Aurigraph.Node.Ledger;
 using Aurigraph.Node.Ports;
 using Aurigraph.Units;
 using Aurigraph.V11;
+using Aurigraph.Worlds.Intake;
 using Grpc.Core;
 using Refusal = Aurigraph.Live.Endpoints.Replies.Refusal;
 

@@ -2,13 +2,12 @@ using System.Runtime.InteropServices;
 using Aurigraph.Live.Endpoints;
 using Aurigraph.Live.Endpoints.Replies;
 using Aurigraph.Live.Endpoints.Transactions;
-using Aurigraph.Live.Intake;
 using Aurigraph.Live.Nodes;
 using Aurigraph.Live.Time;
-using Aurigraph.Node.Batches;
 using Aurigraph.Node.Ports;
 using Aurigraph.Node.Transactions;
 using Aurigraph.V11;
+using Aurigraph.Worlds.Intake;
 using Google.Protobuf;
 using Grpc.Core;
 using Microsoft.AspNetCore.Http;
@@ -23,8 +22,6 @@ namespace Aurigraph.Live.Grpc;
 /// <param name="answers">Takes the results.</param>
 internal sealed class BatchCall(EndpointContext node, ClientStream<Batch> batches, BatchAnswers answers)
 {
-    private const int IdleStartsMax = 512;
-
     private static readonly TimeSpan Recheck = TimeSpan.FromMilliseconds(2);
 
     /// <summary>How long a node that stops waits for open transactions. Its port waits longer for the call.</summary>
@@ -35,14 +32,12 @@ internal sealed class BatchCall(EndpointContext node, ClientStream<Batch> batche
     private readonly VersionCheck _versions = new(node.View);
     private readonly StreamRefusals _order = new(node.View.Identity.OrdersNonces, node.Settings);
 
-    // Where each transaction of the present batch begins, and then where the last one ends.
-    private readonly List<int> _starts = [];
-    private bool _hasCalls;
-
     // Why the network cannot take the calls of the present batch; null if it can.
     private Refusal? _oldVersion;
 
     private int Size => _identity.TransactionSize + _identity.SignatureSize;
+
+    private ClientBatch Present => field ??= new ClientBatch(_entrance, Size);
 
     /// <summary>Serves the call. Whatever ends the reading, the transfers that the node has taken get their results first.</summary>
     /// <param name="results">Leads to the client.</param>
@@ -83,15 +78,16 @@ internal sealed class BatchCall(EndpointContext node, ClientStream<Batch> batche
             await TakeAllAsync(batch, number).ConfigureAwait(false);
             // The library keeps the message until the next one arrives, and an idle stream is not charged for it.
             batch.Transactions = batch.Due = ByteString.Empty;
-            _starts.Clear();
-            _starts.Capacity = Math.Min(_starts.Capacity, IdleStartsMax);
+            Present.Close();
         }
     }
 
     private async ValueTask TakeAllAsync(Batch batch, ulong number)
     {
-        int count = Open(batch);
-        if (_starts[^1] < batch.Transactions.Length)
+        Present.Open(batch.Transactions.Memory);
+        _oldVersion = Present.HasCalls && !IsOfLoadDriver(batch) ? _versions.RefusalOfCalls() : null;
+        int count = Present.Count;
+        if (!Present.IsWhole)
         {
             // The client may assume another size. Even the whole transfers would then be read from the wrong bytes.
             answers.Refuse(number, 0, count + 1, Wrong($"the batch has {batch.Transactions.Length} bytes",
@@ -103,26 +99,13 @@ internal sealed class BatchCall(EndpointContext node, ClientStream<Batch> batche
             first += await TakeAsync(batch, number, first).ConfigureAwait(false);
     }
 
-    /// <summary>Finds the whole transactions of the next batch, and returns their number.</summary>
-    private int Open(Batch batch)
-    {
-        _starts.Add(0);
-        foreach (Range range in new TransactionRanges(batch.Transactions.Span, Size))
-            _starts.Add(range.End.Value);
-        _hasCalls = Call.IsIn(batch.Transactions.Span, Size);
-        _oldVersion = _hasCalls && !IsOfLoadDriver(batch) ? _versions.RefusalOfCalls() : null;
-        return _starts.Count - 1;
-    }
-
-    private Range RangeOf(int first, int count) => _starts[first].._starts[first + count];
-
     /// <summary>Submits or refuses the next transfers of a batch that share their fate, and returns their number.</summary>
     private async ValueTask<int> TakeAsync(Batch batch, ulong number, int first)
     {
         if (first > 0)
             await answers.UntilTakenAsync(batches.Ends).ConfigureAwait(false);
-        (int length, Refusal? fault) = Alike(batch.Transactions.Span, first);
-        if (fault is null && _order.CountOvertaking(batch.Transactions.Span[RangeOf(first, length)], Size) is > 0 and int ahead)
+        (int length, Refusal? fault) = Present.Alike(first, FaultOf);
+        if (fault is null && _order.CountOvertaking(Present.BytesOf(first, length).Span, Size) is > 0 and int ahead)
         {
             (length, fault) = (ahead, StreamRefusals.Overtaking);
             _entrance.Refuse(ahead, RejectionReason.Overloaded);
@@ -147,16 +130,6 @@ internal sealed class BatchCall(EndpointContext node, ClientStream<Batch> batche
         }
     }
 
-    /// <summary>Returns how many transactions from a place on are valid, or are wrong in the same way.</summary>
-    private (int Length, Refusal? Fault) Alike(ReadOnlySpan<byte> batch, int first)
-    {
-        Refusal? fault = FaultOf(batch[RangeOf(first, 1)]);
-        int length = 1;
-        while (first + length < _starts.Count - 1 && FaultOf(batch[RangeOf(first + length, 1)]) == fault)
-            length++;
-        return (length, fault);
-    }
-
     private Refusal? FaultOf(ReadOnlySpan<byte> transfer)
     {
         if (ContractDeployment.IsMarked(transfer))
@@ -172,7 +145,7 @@ internal sealed class BatchCall(EndpointContext node, ClientStream<Batch> batche
         long[] due = DueTimes(batch, first, count);
         long began = clock.GetTimestamp();
         int room;
-        while ((room = IsCutOff(batch) ? 0 : _entrance.Reserve(count)) == 0)
+        while ((room = IsCutOff(batch) ? 0 : Present.TrySubmit(first, due, taken => answers.Expect(number, first, taken))) == 0)
         {
             RejectionReason reason = IsCutOff(batch) ? RejectionReason.Unreachable : _entrance.Obstacle;
             if (reason == RejectionReason.Unreachable || batches.Ends.IsCancellationRequested
@@ -183,12 +156,6 @@ internal sealed class BatchCall(EndpointContext node, ClientStream<Batch> batche
             }
             await Task.Delay(Recheck, clock, CancellationToken.None).ConfigureAwait(false);
         }
-
-        ReadOnlyMemory<byte> content = batch.Transactions.Memory[RangeOf(first, room)];
-        if (content.Length < batch.Transactions.Length)
-            (due, content) = (due[..room], content.ToArray()); // A part would keep the whole batch in memory.
-        TransactionShape[] shapes = _hasCalls ? TransactionShape.AllOf(content, Size) : [];
-        _entrance.SubmitReserved(new TransactionGroup(due, content, answers.Expect(number, first, room)) { Shapes = shapes });
         return room;
     }
 
@@ -200,7 +167,7 @@ internal sealed class BatchCall(EndpointContext node, ClientStream<Batch> batche
         Refusal refusal = RejectionReplies.Of(reason);
         // The load driver never sends a transfer again, so its stream has nothing to wait for.
         if (!IsOfLoadDriver(batch))
-            refusal = _order.OnRefused(batch.Transactions.Span[RangeOf(first, 1)], refusal);
+            refusal = _order.OnRefused(Present.BytesOf(first, 1).Span, refusal);
         answers.Refuse(number, first, count, refusal);
     }
 

@@ -2,7 +2,7 @@ using System.Buffers;
 using System.Buffers.Binary;
 using System.IO.Pipelines;
 using Aurigraph.Live.Endpoints;
-using Aurigraph.Live.Intake;
+using Aurigraph.Worlds.Intake;
 
 namespace Aurigraph.Live.Grpc;
 

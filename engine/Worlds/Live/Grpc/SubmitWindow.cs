@@ -1,6 +1,6 @@
 using Aurigraph.Live.Endpoints;
-using Aurigraph.Live.Intake;
 using Aurigraph.V11;
+using Aurigraph.Worlds.Intake;
 using Grpc.Core;
 
 namespace Aurigraph.Live.Grpc;

@@ -1,10 +1,10 @@
 using Aurigraph.Live.Endpoints;
 using Aurigraph.Live.Endpoints.Replies;
 using Aurigraph.Live.Endpoints.Transactions;
-using Aurigraph.Live.Intake;
 using Aurigraph.Live.Network;
 using Aurigraph.Node.Ports;
 using Aurigraph.V11;
+using Aurigraph.Worlds.Intake;
 using Google.Protobuf;
 using Grpc.Core;
 using Microsoft.AspNetCore.Http;

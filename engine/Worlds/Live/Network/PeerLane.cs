@@ -5,6 +5,7 @@ using Aurigraph.Live.Network.Packing;
 using Aurigraph.Live.Network.Recovery;
 using Aurigraph.Node.Agreement;
 using Aurigraph.Node.Ports;
+using Aurigraph.Node.Wire;
 using Aurigraph.Units;
 
 namespace Aurigraph.Live.Network;
@@ -80,7 +81,7 @@ internal sealed class PeerLane
     }
 
     /// <summary>Sends a notice. The lane must be up, with a version that has notices.</summary>
-    public SendResult Send(PeerNotice notice) => _queue.Add(NoticeFrames.FrameType, NoticeFrames.Write(notice));
+    public SendResult Send(PeerNotice notice) => _queue.Add(NoticeFrames.FrameType, NoticeCodec.Write(notice));
 
     /// <summary>Starts to connect. Further calls have no effect.</summary>
     public void Start()

@@ -7,6 +7,7 @@ using Aurigraph.Node.Ledger;
 using Aurigraph.Node.Transactions;
 using Aurigraph.Storage.Archives;
 using Aurigraph.Units;
+using Aurigraph.Worlds.Intake;
 using Aurigraph.Worlds.Journal;
 
 namespace Aurigraph.Live.Nodes;
@@ -214,34 +215,4 @@ public sealed record NodeReading
 
     /// <summary>The services that this node uses; empty if it uses none.</summary>
     public IReadOnlyList<ServiceReading> Services { get; init; } = [];
-}
-
-/// <summary>Result of a submission.</summary>
-/// <param name="Id">ID of the transaction; null if it was rejected.</param>
-/// <param name="Rejection">Why it was rejected, as in summary.json (overloaded, memory, invalid, unreachable); null if it was
-/// admitted.</param>
-public sealed record SubmissionOutcome(string? Id, string? Rejection)
-{
-    /// <summary>Whether the node already knew the transaction, and did not take it again.</summary>
-    public bool IsRepeated { get; init; }
-}
-
-/// <summary>Status of a transaction.</summary>
-/// <param name="Id">Its ID.</param>
-/// <param name="Status">PENDING: admitted and not yet final. FINALIZED: committed on a quorum. REJECTED: rejected by the node.</param>
-/// <param name="AdmittedAt">When it was admitted.</param>
-/// <param name="FinalizedAt">When the node that admitted it knew it to be final; null until then.</param>
-/// <param name="Bytes">The whole transaction.</param>
-public sealed record TransactionStatus(
-    string Id, string Status, DateTimeOffset AdmittedAt, DateTimeOffset? FinalizedAt, ReadOnlyMemory<byte> Bytes)
-{
-    /// <summary>With ordered nonces, once this node has applied the batch: NEW if the transaction was executed, USED or TOO_OLD if it was
-    /// skipped. Otherwise null.</summary>
-    public string? NonceStatus { get; init; }
-
-    /// <summary>What the ledger did with it, once this node has applied the batch.</summary>
-    public TransferResult Result { get; init; }
-
-    /// <summary>The entry of the log that holds it; zero until there is a <see cref="Result"/>.</summary>
-    public LogIndex Index { get; init; }
 }

@@ -30,6 +30,7 @@ using Aurigraph.Storage.Folders;
 using Aurigraph.Storage.Machines;
 using Aurigraph.Units;
 using Aurigraph.Worlds;
+using Aurigraph.Worlds.Intake;
 using Aurigraph.Worlds.Journal;
 using Aurigraph.Worlds.Load;
 using Microsoft.Extensions.Logging;
@@ -221,11 +222,12 @@ internal sealed partial class LiveNode : IAsyncDisposable
         WatchHistory(history, meter);
         _calls = peers.Calls;
         _ = peers.Position.Following.ContinueWith(_ => _shared.Membership.OnFollowing(), TaskScheduler.Default);
-        NodeEntrance? entrance = !settings.IsOrigin ? null : new NodeEntrance(Id, gate, entry.Submit, () => history.Obstacle is null)
-        {
-            Calls = CallMemory.Of(_shared.Budget),
-            IsCutOff = () => peers.Readiness.Judge().IsCutOff,
-        };
+        NodeEntrance? entrance = !settings.IsOrigin ? null
+            : new NodeEntrance(Id, gate, entry.Submit, () => history.Obstacle is null, MonotonicClock.Instance)
+            {
+                Calls = CallMemory.Of(_shared.Budget),
+                IsCutOff = () => peers.Readiness.Judge().IsCutOff,
+            };
         var queries = new AccountQueries(entry.ReadAccounts, () => peers.Readiness.Judge().Outdated);
         SocketNetwork network = OpenNetwork(
             NetworkOptions(experiment, addresses, credentials, loop) with { Agreement = agreement }, new NodeArrivals(entry.Receiver),
@@ -274,7 +276,7 @@ internal sealed partial class LiveNode : IAsyncDisposable
     private StatusTable StatusesOf(NodeSettings settings, NodeServices services) =>
         new(_shared.Budget.RememberedSubmissions, _shared.Budget.StatusesMax, TimeProvider.System)
         {
-            Shared = services.Statuses,
+            Changed = services.Statuses is { } shared ? shared.Share : null,
             MeanBytes = settings.Origin.MeanBytes,
             OrdersNonces = settings.Accounts is { HasNonces: true },
         };

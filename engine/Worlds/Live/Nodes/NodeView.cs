@@ -6,6 +6,7 @@ using Aurigraph.Node.Archives;
 using Aurigraph.Node.Membership;
 using Aurigraph.Storage.Archives;
 using Aurigraph.Units;
+using Aurigraph.Worlds.Intake;
 
 namespace Aurigraph.Live.Nodes;
 

@@ -1,12 +1,12 @@
 using Aurigraph.Experiment;
 using Aurigraph.Live.Export;
-using Aurigraph.Live.Intake;
 using Aurigraph.Live.Logging;
 using Aurigraph.Live.Nodes;
 using Aurigraph.Live.Statuses;
 using Aurigraph.Node.Calls;
 using Aurigraph.Storage.Archives;
 using Aurigraph.Units;
+using Aurigraph.Worlds.Intake;
 using Microsoft.Extensions.Logging;
 
 namespace Aurigraph.Live.Services;

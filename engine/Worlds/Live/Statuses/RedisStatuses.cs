@@ -2,6 +2,7 @@ using Aurigraph.Experiment;
 using Aurigraph.Live.Nodes;
 using Aurigraph.Live.Services;
 using Aurigraph.Units;
+using Aurigraph.Worlds.Intake;
 using StackExchange.Redis;
 
 namespace Aurigraph.Live.Statuses;

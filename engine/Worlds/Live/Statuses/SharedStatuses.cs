@@ -4,6 +4,7 @@ using Aurigraph.Experiment;
 using Aurigraph.Live.Nodes;
 using Aurigraph.Live.Services;
 using Aurigraph.Units;
+using Aurigraph.Worlds.Intake;
 using Microsoft.Extensions.Logging;
 
 namespace Aurigraph.Live.Statuses;

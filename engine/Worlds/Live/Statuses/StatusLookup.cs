@@ -1,4 +1,5 @@
 using Aurigraph.Live.Nodes;
+using Aurigraph.Worlds.Intake;
 
 namespace Aurigraph.Live.Statuses;
 

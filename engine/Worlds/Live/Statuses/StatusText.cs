@@ -1,11 +1,11 @@
 using System.Buffers.Text;
 using System.Globalization;
 using System.Security.Cryptography;
-using Aurigraph.Live.Intake;
 using Aurigraph.Live.Nodes;
 using Aurigraph.Node.Ledger;
 using Aurigraph.Node.Transactions;
 using Aurigraph.Units;
+using Aurigraph.Worlds.Intake;
 
 namespace Aurigraph.Live.Statuses;
 

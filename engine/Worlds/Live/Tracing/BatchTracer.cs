@@ -1,11 +1,11 @@
 using Aurigraph.Consensus.Log;
 using Aurigraph.Live.Endpoints.Transactions;
-using Aurigraph.Live.Intake;
 using Aurigraph.Live.Time;
 using Aurigraph.Node.Batches;
 using Aurigraph.Node.Events;
 using Aurigraph.Ordering.Batches;
 using Aurigraph.Units;
+using Aurigraph.Worlds.Intake;
 
 namespace Aurigraph.Live.Tracing;
 

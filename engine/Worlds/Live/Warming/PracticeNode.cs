@@ -1,13 +1,14 @@
 using System.Collections.ObjectModel;
 using Akka.Dispatch;
 using Aurigraph.Experiment;
-using Aurigraph.Live.Intake;
 using Aurigraph.Live.Nodes;
+using Aurigraph.Live.Time;
 using Aurigraph.Node.Batches;
 using Aurigraph.Node.Intake;
 using Aurigraph.Node.Ledger;
 using Aurigraph.Node.Ports;
 using Aurigraph.Units;
+using Aurigraph.Worlds.Intake;
 using Aurigraph.Worlds.Load;
 
 namespace Aurigraph.Live.Warming;
@@ -30,7 +31,7 @@ internal sealed class PracticeNode : INodeView
     public PracticeNode(ExperimentDefinition experiment, ITransactionVerifier? verifier)
     {
         _gate = new AdmissionGate(Id, StatusesMax, AdmissionGate.HorizonOf(experiment), new SubmitterProbe());
-        Entrance = new NodeEntrance(Id, _gate, Settle, isServing: () => true);
+        Entrance = new NodeEntrance(Id, _gate, Settle, isServing: () => true, MonotonicClock.Instance);
         _submissions = new SingleSubmissions(Entrance, new StatusTable(StatusesMax, StatusesMax, TimeProvider.System), verifier, RunSoon);
         Identity = new NodeIdentity
         {

@@ -18,6 +18,9 @@ public sealed class SafetyProbe(SafetyMonitor monitor) : INodeProbe
     // The balances after recent entries, with the first node that reported them.
     private readonly SortedDictionary<LogIndex, (NodeId Node, ulong Hash)> _balances = [];
 
+    // The states from which nodes have restarted, until they say which disk generation they have.
+    private readonly Dictionary<NodeId, LedgerState> _checkpoints = [];
+
     /// <inheritdoc/>
     public void On(NodeEvent nodeEvent)
     {
@@ -93,6 +96,10 @@ public sealed class SafetyProbe(SafetyMonitor monitor) : INodeProbe
                 break;
             case Restarted { State: var state }:
                 monitor.Restarted(nodeEvent.Node, state.Applied, Marks(state));
+                _checkpoints[nodeEvent.Node] = state;
+                break;
+            case NodeDied:
+                _checkpoints.Remove(nodeEvent.Node);
                 break;
             case ConfigurationAdopted { Configuration: var members } adopted:
                 monitor.ConfigurationAdopted(adopted.Node, adopted.Index,
@@ -100,6 +107,9 @@ public sealed class SafetyProbe(SafetyMonitor monitor) : INodeProbe
                 break;
             case DiskGenerationBegan began:
                 monitor.DiskGenerationBegan(began.Node, began.DiskGeneration);
+                // A validator that has lost only its log still goes on from its checkpoint.
+                if (_checkpoints.Remove(began.Node, out LedgerState? kept))
+                    monitor.Restarted(began.Node, kept.Applied, Marks(kept));
                 break;
             default:
                 break;

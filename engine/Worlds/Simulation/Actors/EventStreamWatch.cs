@@ -40,6 +40,9 @@ internal sealed class EventStreamWatch : MinimalActorRef
     /// <summary>The first error; null when there was none.</summary>
     public Error? FirstError { get; private set; }
 
+    /// <summary>An exception that is about to be reported, and that does not count as an error; null for none.</summary>
+    public Exception? Expected { get; set; }
+
     /// <inheritdoc/>
     protected override void TellInternal(object message, IActorRef sender)
     {
@@ -52,7 +55,7 @@ internal sealed class EventStreamWatch : MinimalActorRef
             case UnhandledMessage:
                 UnhandledCount++;
                 break;
-            case Error error:
+            case Error error when Expected is null || error.Cause?.GetBaseException() != Expected:
                 ErrorCount++;
                 FirstError ??= error;
                 break;

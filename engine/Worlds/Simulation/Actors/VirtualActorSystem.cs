@@ -69,6 +69,9 @@ public sealed class VirtualActorSystem : IDisposable
         halted.Stop();
     }
 
+    /// <summary>The exception with which an actor is failing now does not count as an error.</summary>
+    internal void Expect(Exception failure) => _watch.Expected = failure;
+
     /// <summary>Throws if an actor has reported an error.</summary>
     /// <exception cref="ActorFailedException">An actor threw. The message describes the first error.</exception>
     public void ThrowIfFailed()

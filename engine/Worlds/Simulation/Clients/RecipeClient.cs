@@ -28,19 +28,23 @@ internal sealed class RecipeClient(SimulatedWorld world, LedgerAudit ledger, See
     private const int NewTransfersMax = 3;
 
     /// <summary>A gateway, or the client's own network, ends streams at any time.</summary>
-    private const double LossChance = 0.05;
+    private const double LossChance = 0.1;
+
+    private const double AbsenceChance = 0.5;
 
     private static readonly Duration Interval = Duration.FromMilliseconds(100);
     private static readonly Duration Patience = Duration.FromSeconds(5);
 
-    /// <summary>How long the client is gone after a lost stream, in a network that executes very many transfers meanwhile.</summary>
-    private static readonly Duration Absence = Duration.FromSeconds(3);
+    /// <summary>After some lost streams the client is gone for up to this long, so that it asks for the outcomes of old
+    /// transfers.</summary>
+    private static readonly Duration AbsenceMax = Duration.FromSeconds(1);
 
     private readonly SortedSet<ulong> _open = [];
     private RecipeStream? _stream;
     private VirtualTime _answeredAt;
     private VirtualTime _awayUntil;
     private ulong _lastNonce;
+    private ulong _lastAlone;
     private int _turn;
 
     /// <summary>Describes the open transfers as a clause; null if there are none, or no node could settle them now.</summary>
@@ -48,11 +52,6 @@ internal sealed class RecipeClient(SimulatedWorld world, LedgerAudit ledger, See
         ? $"a client that follows the recipe has not learned the outcome of its transfer {_open.Min}" : null;
 
     private ExperimentDefinition Experiment => world.Experiment;
-
-    private double PlannedRate => Experiment.Workload.PeakRate * Experiment.Live.Slowdown;
-
-    /// <summary>Only then can an absence show that a node keeps too few outcomes.</summary>
-    private bool IsBusy => PlannedRate * Absence.Seconds > RecentTransfers.Capacity;
 
     private long Payer => PayerOf(Experiment)!.Value;
 
@@ -81,8 +80,8 @@ internal sealed class RecipeClient(SimulatedWorld world, LedgerAudit ledger, See
         if (isLost || _stream is null or { HasEnded: true })
             (_stream, _answeredAt) = (OpenStream(), now);
         _stream?.Send(_open);
-        if (isLost && IsBusy && isLoading)
-            (_stream, _awayUntil) = (null, now + (Absence * Experiment.Live.Slowdown));
+        if (isLost && isLoading && draws.NextDouble() < AbsenceChance)
+            (_stream, _awayUntil) = (null, now + (AbsenceMax * (draws.NextDouble() * Experiment.Live.Slowdown)));
     }
 
     /// <summary>Returns the transfer with a nonce.</summary>
@@ -91,6 +90,20 @@ internal sealed class RecipeClient(SimulatedWorld world, LedgerAudit ledger, See
         byte[] bytes = new byte[Experiment.TransferBytes];
         new Transfer(Payer, 0, nonce % UncoveredEvery == 0 ? long.MaxValue : 1, nonce).Write(bytes);
         return bytes;
+    }
+
+    /// <summary>Whether a transfer has never been sent alone. From now on, it has.</summary>
+    public bool IsFirstSending(ulong nonce)
+    {
+        (ulong last, _lastAlone) = (_lastAlone, Math.Max(_lastAlone, nonce));
+        return nonce > last;
+    }
+
+    /// <summary>Checks that a transfer which a node calls final is committed.</summary>
+    public void OnFinal(RecipeStream stream, ulong nonce)
+    {
+        if (ledger.EntryOf(Payer, nonce) is null)
+            Note($"{stream.Door.Node} reports transfer {nonce} as final, which is not committed");
     }
 
     /// <summary>Records a violation.</summary>
@@ -112,25 +125,16 @@ internal sealed class RecipeClient(SimulatedWorld world, LedgerAudit ledger, See
         bool isRight = result.IsSkipped
             ? result.Earlier == EarlierTransfer.Unknown || result.Earlier == earlier
             : result.Outcome == (isCovered ? TransferOutcome.Applied : TransferOutcome.Uncovered);
-        if (!isRight || ledger.EntryOf(Payer, nonce) is not { } entry)
+        if (!isRight || ledger.EntryOf(Payer, nonce) is null)
             Note($"{stream.Door.Node} reports {result.Outcome} after {result.Earlier} for transfer {nonce}, which is not true");
-        else if (result is { IsSkipped: true, Earlier: EarlierTransfer.Unknown } && MustRemember(stream.Door, entry))
-            Note($"{stream.Door.Node} cannot tell the outcome of transfer {nonce}, which it has executed in entry {entry}");
         // Where a node rightly cannot tell, the client looks the transfer up in the export.
         _open.Remove(nonce);
     }
 
     private bool HasRoom() => _open.Count == 0 || _lastNonce + 1 < _open.Min + OpenMax;
 
-    private bool MustRemember(ClientDoor door, LogIndex entry)
-    {
-        bool keepsPlanned = OutcomeMemory.IsKeptBy(Experiment, door.Node.Role) && !world.Find(door.Node).LacksRoomForOutcomes;
-        double promised = Math.Max(RecentTransfers.Capacity, keepsPlanned ? OutcomeMemory.Seconds * PlannedRate : 0);
-        return door.ExecutesFrom <= entry && world.Recorder.Transactions.Submitted <= promised;
-    }
-
     private ClientDoor[] OpenDoors() =>
-        [.. world.Nodes.Where(n => n.Door is { IsClosed: false } && n.Peers!.Readiness.Judge().NotReady is null).Select(n => n.Door!)];
+        [.. world.Nodes.Where(n => n.Door is { IsServing: true } && n.Peers!.Readiness.Judge().NotReady is null).Select(n => n.Door!)];
 
     private RecipeStream? OpenStream() =>
         OpenDoors() is [_, ..] doors ? new RecipeStream(this, doors[++_turn % doors.Length], draws) : null;

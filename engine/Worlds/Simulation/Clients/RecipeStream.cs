@@ -1,6 +1,7 @@
 using Aurigraph.Node.Intake;
 using Aurigraph.Node.Ledger;
 using Aurigraph.Units;
+using Aurigraph.Worlds.Intake;
 
 namespace Aurigraph.Simulation.Clients;
 
@@ -18,6 +19,9 @@ internal sealed class RecipeStream(RecipeClient client, ClientDoor door, SeededG
 
     private readonly StreamOrder _order = new();
 
+    // The transfers that the node took alone, and whose statuses have no outcome yet.
+    private readonly List<(ulong Nonce, string Id)> _polled = [];
+
     // The transfers below this nonce were taken by the node.
     private ulong _next;
     private ulong _lastBatched;
@@ -34,14 +38,16 @@ internal sealed class RecipeStream(RecipeClient client, ClientDoor door, SeededG
     /// <param name="open">The nonces of all open transfers, rising.</param>
     public void Send(IEnumerable<ulong> open)
     {
+        Poll();
         bool wasRefused = false;
         foreach (ulong[] nonces in open.Where(nonce => nonce >= _next).ToArray().Chunk(1 + (int)draws.NextInt64(BatchMax)))
         {
             // The first of each batch is sent alone, so that the rest could overtake it.
             foreach (ulong[] part in (ulong[][])[nonces[..1], nonces[1..]])
             {
-                wasRefused |= part.Length > 0 && !TrySubmit([.. part.Select(n => new SentTransfer(this, n, client.BytesOf(n)))]);
-                _next = wasRefused || part.Length == 0 ? _next : part[^1] + 1;
+                int taken = part.Length == 0 ? 0 : Submit([.. part.Select(n => new SentTransfer(this, n, client.BytesOf(n)))]);
+                _next = wasRefused || taken == 0 ? _next : part[taken - 1] + 1;
+                wasRefused |= taken < part.Length;
             }
         }
     }
@@ -57,23 +63,49 @@ internal sealed class RecipeStream(RecipeClient client, ClientDoor door, SeededG
         _lastBatched = nonce;
     }
 
+    /// <summary>The node reports that a transfer is final. It stays open until it is executed.</summary>
+    public void OnFinal(ulong nonce) => client.OnFinal(this, nonce);
+
     /// <summary>The node reports what the ledger did with a transfer.</summary>
     public void OnResult(ulong nonce, TransferResult result) => client.OnResult(this, nonce, result);
 
-    private bool TrySubmit(SentTransfer[] transfers)
+    /// <summary>Returns how many of the transfers the node takes.</summary>
+    private int Submit(SentTransfer[] transfers)
     {
         byte[] first = transfers[0].Bytes;
         if (_order.CountOvertaking(first, first.Length) > 0)
-            return false;
-        if (draws.NextDouble() < RefusalChance)
+            return 0;
+        // A node answers a single transfer that it knows with the old status, which may never get an outcome.
+        int taken = draws.NextDouble() < RefusalChance ? 0
+            : transfers is [var single] && client.IsFirstSending(single.Nonce) ? SubmitAlone(single)
+            : door.SubmitBatch([.. transfers.SelectMany(t => t.Bytes)], place => new SentGroup(transfers[place..]));
+        if (taken < transfers.Length)
+            _order.OnRefused(transfers[taken].Bytes);
+        return taken;
+    }
+
+    private int SubmitAlone(SentTransfer transfer)
+    {
+        if (door.SubmitOne(transfer.Bytes, () => OnBatched(transfer.Nonce)) is not { } id)
+            return 0;
+        _polled.Add((transfer.Nonce, id));
+        return 1;
+    }
+
+    private void Poll()
+    {
+        foreach ((ulong nonce, string id) in _polled.ToArray())
         {
-            _order.OnRefused(first);
-            return false;
+            TransactionStatus? status = door.StatusOf(id);
+            if (status is { Status: "FINALIZED" })
+                OnFinal(nonce);
+            if (status is null or { Status: "REJECTED" })
+                End();
+            else if (status.Result.Outcome != TransferOutcome.Unknown)
+                OnResult(nonce, status.Result);
+            else
+                continue;
+            _polled.Remove((nonce, id));
         }
-        if (transfers is [var single])
-            door.SubmitOne(single);
-        else
-            door.SubmitBatch(transfers);
-        return true;
     }
 }

@@ -24,7 +24,8 @@ internal sealed class SentGroup(SentTransfer[] transfers) : IOutcomeReader
     /// <inheritdoc/>
     public void OnFinal(int first, int count)
     {
-        // A final transfer stays open until it is executed.
+        foreach (SentTransfer sent in transfers.AsSpan(first, count))
+            sent.Stream.OnFinal(sent.Nonce);
     }
 
     /// <inheritdoc/>

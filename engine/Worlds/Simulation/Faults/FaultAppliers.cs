@@ -11,6 +11,8 @@ namespace Aurigraph.Simulation.Faults;
 /// <summary>How the simulation injects each kind of fault. Each method returns an action that runs whenever the fault fires.</summary>
 internal sealed class FaultAppliers(FaultDriver driver, SimulatedWorld world) : IFaultAppliers<Action>
 {
+    private static readonly Duration ForeignTime = Duration.FromSeconds(2);
+
     /// <inheritdoc/>
     public Action For(CrashFault fault) => () => driver.OnTarget(fault, fault.Target, nodes =>
     {
@@ -188,12 +190,30 @@ internal sealed class FaultAppliers(FaultDriver driver, SimulatedWorld world) : 
                     node.DamageLog();
                 else if (fault.Disk == DiskAfterCrash.Restored)
                     node.RestoreBackup();
+                if (fault.Repair is { } part && !node.IsUp && count == 1)
+                    Damage(node, part);
             }
             driver.Start(nodes);
             foreach (SimulatedGateway gateway in gateways)
                 gateway.Start();
             if (count < fault.Crashes)
                 driver.After(pause, () => Crash(fault, [.. nodes.Where(driver.HasProcess)], count + 1));
+        });
+    }
+
+    /// <summary>An operator notices after a while that a node with another history serves nothing, and gives it an empty folder.</summary>
+    private void Damage(SimulatedNode node, FolderPart part)
+    {
+        node.Stores.Damage(part);
+        if (part != FolderPart.Foreign)
+            return;
+        driver.After(ForeignTime * world.Experiment.Live.Slowdown, () =>
+        {
+            if (!node.IsForeign)
+                return;
+            driver.Crash(node, DiskAfterCrash.Wiped);
+            node.Wipe();
+            driver.Start([node]);
         });
     }
 

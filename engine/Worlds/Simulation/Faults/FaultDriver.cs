@@ -21,6 +21,7 @@ internal sealed class FaultDriver
     private readonly Dictionary<NodeId, (VirtualTime UpAt, VirtualTime FrozenUntil)> _starting = [];
     private readonly MemberPlan _members;
     private bool _hasBegun;
+    private int _pendingSteps;
 
     public FaultDriver(Kernel kernel, SimulatedWorld world)
     {
@@ -49,6 +50,9 @@ internal sealed class FaultDriver
     /// <summary>Whether a validator has yet to join or leave, or runs without a vote because it has lost its disk.</summary>
     public bool AreMembersChanging =>
         _members.IsOpen || _members.TargetVoters.Except(_world.Recorder.Members.Counted).Any(n => _world.Find(n).IsUp);
+
+    /// <summary>Whether no fault is in force or still to come, apart from those that wait for a leader.</summary>
+    public bool AreOver => _pendingSteps == 0;
 
     /// <summary>The faults that had an effect. Those still in force end at the given instant.</summary>
     public IReadOnlyList<FaultSpan> Spans(VirtualTime end) =>
@@ -105,6 +109,9 @@ internal sealed class FaultDriver
 
     /// <summary>Whether a node is up, or its process is starting.</summary>
     public bool HasProcess(SimulatedNode node) => node.IsUp || _starting.ContainsKey(node.Id);
+
+    /// <summary>Whether a node is a member, and fits into its container.</summary>
+    public bool MayRun(SimulatedNode node) => !node.Container.LacksMemory && !_members.NonMembers.Contains(node.Id);
 
     /// <summary>Starts the processes of nodes. The nodes are up after the startup time.</summary>
     public void Start(IReadOnlyList<SimulatedNode> nodes)
@@ -171,7 +178,7 @@ internal sealed class FaultDriver
     /// <summary>Lets a node run, unless it is not a member or does not fit into its container.</summary>
     private void BringUp(SimulatedNode node)
     {
-        if (node.Container.LacksMemory || _members.NonMembers.Contains(node.Id))
+        if (!MayRun(node))
             return;
         _frozen.OnStart(node);
         node.Start();
@@ -212,10 +219,18 @@ internal sealed class FaultDriver
         At(_kernel.Now, InjectNext);
     }
 
-    private void At(VirtualTime time, Action action) => _kernel.PostAt(time, new ScheduledFault(action));
-
-    private sealed class ScheduledFault(Action action) : IKernelEvent
+    private void At(VirtualTime time, Action action)
     {
-        public void Fire(long argument) => action();
+        _pendingSteps++;
+        _kernel.PostAt(time, new ScheduledFault(this, action));
+    }
+
+    private sealed class ScheduledFault(FaultDriver driver, Action action) : IKernelEvent
+    {
+        public void Fire(long argument)
+        {
+            driver._pendingSteps--;
+            action();
+        }
     }
 }

@@ -49,6 +49,9 @@ internal sealed class SimulatedProcess : IStoreMachine
     public Action<string>? RarePathTaken { get; init; }
 
     /// <inheritdoc/>
+    public NodeConstants Constants { get; init; } = NodeConstants.Usual;
+
+    /// <inheritdoc/>
     public IFileSystem Files { get; }
 
     /// <inheritdoc/>

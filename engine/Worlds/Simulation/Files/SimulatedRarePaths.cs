@@ -1,3 +1,4 @@
+using Aurigraph.Experiment.Faults;
 using Aurigraph.Node.Events;
 using Aurigraph.Storage.Machines;
 using Aurigraph.Units;
@@ -24,7 +25,13 @@ public static class SimulatedRarePaths
 
     /// <summary>All of them, and the <see cref="RarePaths"/> of the stores.</summary>
     public static IReadOnlyList<string> All { get; } =
-        [WriteInterrupted, StartInterrupted, StartFailed, ContentLost, NameLost, .. RarePaths.All];
+    [
+        WriteInterrupted, StartInterrupted, StartFailed, ContentLost, NameLost, .. RarePaths.All,
+        .. Enum.GetValues<FolderPart>().Select(Repair),
+    ];
+
+    /// <summary>A part of a data folder needs a repair.</summary>
+    internal static string Repair(FolderPart part) => $"repair {part.ToString().ToLowerInvariant()}";
 }
 
 /// <summary>A node, or its disk, has taken one of the <see cref="SimulatedRarePaths.All">rare paths</see>.</summary>

@@ -1,4 +1,5 @@
 using System.Buffers;
+using Aurigraph.Applications.Mixes;
 using Aurigraph.Experiment;
 using Aurigraph.Node.Batches;
 using Aurigraph.Node.Transactions;
@@ -16,13 +17,19 @@ namespace Aurigraph.Simulation.Ledgers;
 /// <param name="rude">Changes some calls; null if none is changed.</param>
 internal sealed class DrawnTransactions(ExperimentDefinition experiment, SeededGenerator draws, RudeClient? rude = null)
 {
+    /// <summary>The name of the kind of transaction that deploys a contract.</summary>
+    public const string Deployment = "deployment";
+
+    /// <summary>A kind that is rarer than one in so many transactions may be missed.</summary>
+    private const int DrawsPerKindMax = 1_000;
+
     private const long AmountMax = 100;
     private const int RememberedMax = 500;
 
     /// <summary>Further than the window of nonces reaches.</summary>
     private const long NonceLeapMax = 100;
 
-    /// <summary>So few short contracts never fill the store, whose limits the plain model therefore need not know.</summary>
+    /// <summary>So few short contracts never reach the store's limit on bytes, which the plain model therefore need not know.</summary>
     private const int ContractKinds = 20;
 
     private readonly AccountDraw _accounts = new(experiment.Workload.Accounts, draws.Derive("accounts"));
@@ -49,20 +56,29 @@ internal sealed class DrawnTransactions(ExperimentDefinition experiment, SeededG
         Forged,
     }
 
+    /// <summary>Returns a regular transaction of each kind that the scenario has, and the deployment of a contract.</summary>
+    public IEnumerable<(string Kind, byte[] Bytes)> OneOfEachKind()
+    {
+        if (_mix is null)
+            yield return ("transfer", Encoded(Regular()));
+        foreach ((int number, TransactionKind kind) in (experiment.Workload.Mix?.Kinds ?? []).Index())
+        {
+            if (TryDraw(_mix!, number))
+                yield return ($"transaction of kind {kind.Name}", Encoded(_mix!, NextNonce(_mix!.Drawn.Signer, 1)));
+        }
+        long payer = NextPayer();
+        if (NewDeployment(payer, NextNonce(payer, 1)) is { } deployment)
+            yield return (Deployment, deployment);
+    }
+
     /// <summary>Returns a group with the same times, and with content.</summary>
-    public TransactionGroup Fill(TransactionGroup group)
+    /// <param name="group">The group.</param>
+    /// <param name="mayDeploy">Whether the network takes contracts. If not, the endpoints would refuse them.</param>
+    public TransactionGroup Fill(TransactionGroup group, bool mayDeploy)
     {
         ArrayBufferWriter<byte> content = new((int)(group.Count * experiment.TransactionBytes));
         for (int i = 0; i < group.Count; i++)
-        {
-            if (_mix is not null)
-            {
-                content.Write(NextOf(_mix));
-                continue;
-            }
-            Write(content.GetSpan(_size)[.._size]);
-            content.Advance(_size);
-        }
+            content.Write(_mix is null ? NextTransfer(mayDeploy) : NextOf(_mix));
         return new TransactionGroup(group.Scheduled.ToArray(), content.WrittenMemory, group.Submitter)
         {
             Attempt = group.Attempt,
@@ -79,23 +95,56 @@ internal sealed class DrawnTransactions(ExperimentDefinition experiment, SeededG
 
     private ulong NextNonce(long payer, long step) => _nonces[payer] = _nonces.GetValueOrDefault(payer) + (ulong)step;
 
-    private void Write(Span<byte> transaction)
+    private Transfer Regular()
     {
         long payer = NextPayer();
-        var regular = new Transfer(payer, _accounts.Next(), 1 + draws.NextInt64(AmountMax), NextNonce(payer, 1));
+        return new Transfer(payer, _accounts.Next(), 1 + draws.NextInt64(AmountMax), NextNonce(payer, 1));
+    }
+
+    private byte[] NextTransfer(bool mayDeploy)
+    {
+        Transfer regular = Regular();
         Irregularity? kind = _earlier.Count > 0 ? DrawIrregularity() : null;
-        if (kind == Irregularity.Deployment && ContractDeployment.Room(_unsigned) is > 0 and int room)
-        {
-            byte[] code = new byte[Math.Min(room, 1 + draws.NextInt64(ContractKinds))];
-            ContractDeployment.Write(transaction[.._unsigned], payer, regular.Nonce, code);
-            return;
-        }
+        if (kind == Irregularity.Deployment && mayDeploy && NewDeployment(regular.From, regular.Nonce) is { } deployment)
+            return deployment;
         Transfer transfer = Changed(regular, kind);
-        transfer.Write(transaction);
+        byte[] transaction = Encoded(transfer);
         if (kind == Irregularity.Forged && _mayForge)
             MarkedSignatures.Forge(transaction);
         if (kind != Irregularity.Invalid)
             Remember(_earlier, transfer);
+        return transaction;
+    }
+
+    /// <summary>Returns null if a plain transfer has no room for code.</summary>
+    private byte[]? NewDeployment(long payer, ulong nonce)
+    {
+        if (_mix is not null)
+            return ContractDeployment.AsCall(payer, nonce, new byte[1 + draws.NextInt64(ContractKinds)], _size - _unsigned);
+        if (ContractDeployment.Room(_unsigned) is not (> 0 and int room))
+            return null;
+        byte[] transaction = new byte[_size];
+        byte[] code = new byte[Math.Min(room, 1 + draws.NextInt64(ContractKinds))];
+        ContractDeployment.Write(transaction.AsSpan(0, _unsigned), payer, nonce, code);
+        return transaction;
+    }
+
+    private bool TryDraw(MixSource mix, int kind)
+    {
+        for (int left = DrawsPerKindMax; left > 0; left--)
+        {
+            mix.Draw(NextPayer());
+            if (mix.Drawn.Kind == kind)
+                return true;
+        }
+        return false;
+    }
+
+    private byte[] Encoded(Transfer transfer)
+    {
+        byte[] transaction = new byte[_size];
+        transfer.Write(transaction);
+        return transaction;
     }
 
     private byte[] NextOf(MixSource mix)
@@ -108,7 +157,7 @@ internal sealed class DrawnTransactions(ExperimentDefinition experiment, SeededG
         ulong nonce = kind == Irregularity.NonceReused ? Transfer.Read(earlier).Nonce
             : NextNonce(payer, kind == Irregularity.NonceLeap ? 1 + draws.NextInt64(NonceLeapMax) : 1);
         if (kind == Irregularity.Deployment)
-            return ContractDeployment.AsCall(payer, nonce, new byte[1 + draws.NextInt64(ContractKinds)], _size - _unsigned);
+            return NewDeployment(payer, nonce)!;
         // About half of the accounts are below their initial balance, so with that minimum the order of reads and writes matters.
         long amount = kind == Irregularity.LargeAmount ? draws.NextInt64(2 * LedgerSetup.InitialBalance) : 1 + draws.NextInt64(AmountMax);
         mix.Draw(payer, (kind == Irregularity.Invalid ? -amount : amount, IsIrregular() ? LedgerSetup.InitialBalance : 0));

@@ -1,5 +1,7 @@
 using Aurigraph.Consensus.Durability;
 using Aurigraph.Consensus.Log;
+using Aurigraph.Experiment.Faults;
+using Aurigraph.Node.Agreement;
 using Aurigraph.Node.Ports;
 using Aurigraph.Ordering.Batches;
 using Aurigraph.Simulation.Files;
@@ -21,13 +23,15 @@ internal sealed class DurabilityAudit : IWriteWatcher
     private NodeStorage? _open;
     private LogIndex _checkpoint;
     private long _archived;
+    private (int Promised, int State) _versions;
 
-    /// <summary>Takes the stores of a node that starts. Returns the violation, if any.</summary>
-    public string? OnOpened(NodeId node, NodeStorage storage)
+    /// <summary>Takes the stores of a node that starts, and the versions that it has found. Returns the violation, if any.</summary>
+    public string? OnOpened(NodeId node, NodeStorage storage, StoredVersions versions)
     {
         LogIndex checkpoint = CheckpointOf(storage);
         string? lost = checkpoint < _checkpoint ? $"its state ends at entry {checkpoint}, but a checkpoint at {_checkpoint} was durable"
             : storage.ArchiveEnd < _archived ? $"its archive ends at entry {storage.ArchiveEnd}, but entry {_archived} was durable"
+            : versions.Promised < _versions.Promised || versions.State < _versions.State ? "it has gone back to an older protocol version"
             : LostOfLog(storage);
         (_open, _checkpoint, _archived) = (storage, checkpoint, storage.ArchiveEnd);
         _possible.Clear();
@@ -35,18 +39,26 @@ internal sealed class DurabilityAudit : IWriteWatcher
     }
 
     /// <summary>The node has crashed.</summary>
-    public void OnClosed()
+    /// <param name="agreed">The protocol versions that it has told others and its operator.</param>
+    public void OnClosed(ProtocolStatus agreed)
     {
+        _versions = (agreed.Oldest, agreed.StateVersion);
         if (_possible.Count == 0)
             OnDoubt(StoreThread.LogWriter);
         _open = null;
     }
 
-    /// <summary>A fault has destroyed data, so the stores owe nothing.</summary>
-    public void Forget()
+    /// <summary>A fault has destroyed a part of the folder, so the stores owe nothing of it.</summary>
+    public void Forget(FolderPart part)
     {
-        _possible.Clear();
-        (_checkpoint, _archived) = (LogIndex.Zero, 0);
+        if (part == FolderPart.Log)
+            _possible.Clear();
+        else if (part == FolderPart.State)
+            _checkpoint = LogIndex.Zero;
+        else if (part == FolderPart.Segment)
+            _archived = 0;
+        else if (part == FolderPart.Protocol)
+            _versions = default;
     }
 
     /// <inheritdoc/>

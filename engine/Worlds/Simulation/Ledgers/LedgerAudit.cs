@@ -1,43 +1,47 @@
 using Aurigraph.Applications.Schedules;
 using Aurigraph.Consensus.Log;
 using Aurigraph.Experiment;
-using Aurigraph.Node.Archives;
 using Aurigraph.Node.Batches;
 using Aurigraph.Node.Events;
 using Aurigraph.Node.Ledger;
 using Aurigraph.Node.Operations;
 using Aurigraph.Node.Ports;
 using Aurigraph.Ordering.Batches;
-using Aurigraph.Simulation.Time;
-using Aurigraph.Storage.Archives;
+using Aurigraph.Simulation.Peers;
+using Aurigraph.Simulation.World;
 using Aurigraph.Units;
 using Aurigraph.Worlds;
 
 namespace Aurigraph.Simulation.Ledgers;
 
 /// <summary>Replays the committed log on a <see cref="PlainLedger"/>, with the bytes that the clients sent. Compares with it what the
-/// nodes compute, answer and archive.</summary>
-/// <param name="kernel">Provides the time.</param>
-/// <param name="experiment">The experiment.</param>
+/// nodes compute, answer and store.</summary>
+/// <param name="world">The world.</param>
 /// <param name="note">Takes a violation, or null for none.</param>
 /// <param name="calls">Executes and checks the calls.</param>
-internal sealed class LedgerAudit(Kernel kernel, ExperimentDefinition experiment, Action<string?> note, ApplicationAudit calls) : INodeProbe
+internal sealed class LedgerAudit(SimulatedWorld world, Action<string?> note, ApplicationAudit calls) : INodeProbe
 {
     /// <summary>The name of the property that concerns balances, outcomes and contracts.</summary>
     public const string Property = "ledger";
 
-    /// <summary>The name of the property that concerns archives.</summary>
-    public const string ArchiveProperty = "archive";
-
-    private readonly PlainLedger _plain = new(LedgerSetup.AccountsOf(experiment), calls);
+    private readonly PlainLedger _plain = new(LedgerSetup.AccountsOf(world.Experiment), calls, world.Experiment.Simulation.Constants);
+    private readonly PlainStore _store = new();
     private readonly Dictionary<BatchDigest, IReadOnlyList<TransactionGroup>> _closed = [];
     private readonly Dictionary<NodeId, (long Incarnation, long Sequence)> _lastBatches = [];
 
-    // By index. The first stands for the empty ledger.
-    private readonly List<EntryFacts> _entries = [new(VirtualTime.Zero, 0, 0, null, null)];
+    // For each node: it has executed every batch after this entry itself, since its start or its last snapshot.
+    private readonly Dictionary<NodeId, LogIndex> _executesAfter = [];
+    private readonly List<EntryFacts> _entries = [new(VirtualTime.Zero, 0, 0, new PlainStore().Values, null, null)];
+    private readonly HashSet<NodeId> _takingPart = [];
+    private int _version = PeerVersions.Oldest;
 
     /// <summary>Whether the <see cref="LedgerSwitch"/> is committed.</summary>
     public bool HasSwitched { get; private set; }
+
+    /// <summary>The committed entries by their index. The first stands for the empty ledger.</summary>
+    public IReadOnlyList<EntryFacts> Entries => _entries;
+
+    private ExperimentDefinition Experiment => world.Experiment;
 
     /// <inheritdoc/>
     public void On(NodeEvent nodeEvent)
@@ -56,8 +60,11 @@ internal sealed class LedgerAudit(Kernel kernel, ExperimentDefinition experiment
                 note($"{Property}: the balances of {changed.Node} after entry {changed.Index} differ from the plain model");
                 break;
             case Executed executed when FactsOf(executed.Index) is { } facts:
-                note(calls.Difference(executed) ?? WrongResult(executed, facts)
+                note(calls.Difference(executed) ?? WrongResult(executed, facts) ?? WrongCounts(executed, facts)
                     ?? WrongContracts(executed.Node, executed.Index, executed.Contracts));
+                break;
+            case Applied:
+                _takingPart.Add(nodeEvent.Node);
                 break;
             case SnapshotRestored { State: var state }:
                 OnState(nodeEvent.Node, state);
@@ -67,63 +74,77 @@ internal sealed class LedgerAudit(Kernel kernel, ExperimentDefinition experiment
         }
     }
 
+    /// <summary>Whether a node has ever applied an entry.</summary>
+    public bool TakesPart(NodeId node) => _takingPart.Contains(node);
+
     /// <summary>A node goes on from a checkpoint or a snapshot. Its balances are compared with its next entry.</summary>
-    public void OnState(NodeId node, LedgerState state) =>
-        note(node.Role == NodeRole.Slim ? null : WrongContracts(node, state.Applied, state.Contracts));
+    public void OnState(NodeId node, LedgerState state)
+    {
+        _executesAfter[node] = state.Applied;
+        note(WrongState(node, state));
+    }
+
+    /// <summary>Compares the contracts and the key-value store of a state. Returns the violation, if any.</summary>
+    public string? WrongState(NodeId node, LedgerState state)
+    {
+        if (FactsOf(state.Applied) is { Values: var values } && (values.Count != state.Store.Values.Count
+            || state.Store.Values.Any(pair => values.GetValueOrDefault(pair.Key) != pair.Value)))
+            return $"{Property}: the key-value store of {node} after entry {state.Applied} differs from the plain model";
+        return node.Role == NodeRole.Slim ? null : WrongContracts(node, state.Applied, state.Contracts);
+    }
 
     /// <inheritdoc cref="PlainLedger.EntryOf"/>
     public LogIndex? EntryOf(long payer, ulong nonce) => _plain.EntryOf(payer, nonce) is { } index ? new LogIndex(index) : null;
 
+    /// <summary>An account as an entry has left it.</summary>
+    public AccountVersion AccountAfter(long account, LogIndex index) => _plain.VersionsSince(account, index.Value).First();
+
     /// <summary>A node answers a question about an account.</summary>
     public void OnReading(NodeId node, long account, AccountReading reading)
     {
+        if (world.Find(node).IsForeign)
+            return;
         // A balance from the disk may be newer than the entry that the answer names.
         IEnumerable<AccountVersion> allowed =
-            _plain.VersionsSince(account, reading.Applied.Value).Take(experiment.Storage.IsOnDisk ? int.MaxValue : 1);
+            _plain.VersionsSince(account, reading.Applied.Value).Take(Experiment.Storage.IsOnDisk ? int.MaxValue : 1);
         if (!allowed.Any(version => version.Balance == reading.Balance && version.LastNonce == reading.LastNonce))
             note($"{Property}: {node} answers that account {account} has {reading.Balance} and nonce {reading.LastNonce ?? 0} after " +
                 $"entry {reading.Applied}, which the plain model does not have");
     }
 
-    /// <summary>An archive deletes entries. Returns the violation, if any.</summary>
-    public string? OnDeleted(NodeId node, ArchiveDeletion deletion)
-    {
-        Duration? age = LastBatchUpTo(deletion.Last) is { } facts ? kernel.Now - facts.CommittedAt : null;
-        return age < experiment.Storage.Retention ? $"{ArchiveProperty}: {node} deletes entry {deletion.Last} after only {age}" : null;
-    }
-
-    /// <summary>Reads an archive. It must have each batch between its start and its end, or name the gap. Returns the violation, if
-    /// any.</summary>
-    public string? CheckArchive(NodeId node, ArchiveFeed archive)
-    {
-        IReadOnlyList<ArchiveGap> gaps = archive.FindGaps();
-        long next = archive.Expired + 1;
-        ArchiveReader reader = archive.ReadFrom(next);
-        while (reader.Next() is { } archived && archived.Index < _entries.Count)
-        {
-            for (; next < archived.Index; next++)
-            {
-                if (_entries[(int)next].Results is not null && !gaps.Any(gap => gap.First <= next && next <= gap.Last))
-                    return $"{ArchiveProperty}: {node} lacks entry {next}, and names no gap there";
-            }
-            BatchReference? batch = _entries[(int)next++].Batch;
-            if (archived.Batch?.Id != batch?.Id || (batch is not null && BatchDigest.Of(reader.ReadBody()) != batch.Digest))
-                return $"{ArchiveProperty}: entry {archived.Index} of {node} is not the one that was committed";
-        }
-        return null;
-    }
-
-    private static string? WrongResult(Executed executed, EntryFacts facts)
+    private string? WrongResult(Executed executed, EntryFacts facts)
     {
         for (int i = 0; i < executed.Results.Length; i++)
         {
-            (TransferResult told, TransferResult? right) = (executed.Results.Span[i], facts.Results?.ElementAtOrDefault(i));
-            // A node may have forgotten what came before a transaction.
-            if (told.Outcome != right?.Outcome || (told.Earlier != EarlierTransfer.Unknown && told.Earlier != right?.Earlier))
-                return $"{Property}: {executed.Node} reports {told.Outcome} after {told.Earlier} for a transaction of entry " +
-                    $"{executed.Index}, but the plain model has {right?.Outcome} after {right?.Earlier}";
+            (TransferResult told, PlainResult? plain) = (executed.Results.Span[i], facts.Results?.ElementAtOrDefault(i));
+            if (plain is { Result: var right } known && told.Outcome == right.Outcome
+                && (told.Earlier == right.Earlier || (told.Earlier == EarlierTransfer.Unknown && MayHaveForgotten(executed.Node, known))))
+                continue;
+            return $"{Property}: {executed.Node} reports {told.Outcome} after {told.Earlier} for a transaction of entry " +
+                $"{executed.Index}, but the plain model has {plain?.Result.Outcome} after {plain?.Result.Earlier}";
         }
         return null;
+    }
+
+    /// <summary>A node must know what came before a transaction if it has executed that itself, and not too long ago.</summary>
+    private bool MayHaveForgotten(NodeId node, PlainResult skipped)
+    {
+        bool keepsPlanned = OutcomeMemory.IsKeptBy(Experiment, node.Role) && !world.Find(node).LacksRoomForOutcomes;
+        long planned = keepsPlanned ? (long)(OutcomeMemory.Seconds * Experiment.Workload.PeakRate * Experiment.Live.Slowdown) : 0;
+        long kept = Math.Max(_plain.RememberedTransfers, Experiment.Simulation.Constants.Of(NodeConstant.KeptOutcomes, planned));
+        return skipped.Earlier is not var (entry, age) || entry <= _executesAfter[node].Value || age > kept;
+    }
+
+    /// <summary>Only the node that admitted a batch is checked. The others count with the same code.</summary>
+    private string? WrongCounts(Executed executed, EntryFacts facts)
+    {
+        if (executed.Results.IsEmpty || facts.Results is not { } results)
+            return null;
+        var told = executed.Outcomes!.ByName(Experiment.Workload.Mix).Values.ToList();
+        long Count(TransferOutcome outcome) => results.Count(plain => plain.Result.Outcome == outcome);
+        (long, long, long) right = (Count(TransferOutcome.Applied), Count(TransferOutcome.Uncovered), Count(TransferOutcome.Invalid));
+        return (told.Sum(k => k.Applied), told.Sum(k => k.Declined), told.Sum(k => k.Invalid)) == right ? null
+            : $"{Property}: {executed.Node} counts other outcomes for entry {executed.Index} than the plain model";
     }
 
     private string? WrongContracts(NodeId node, LogIndex index, ContractStore? contracts) =>
@@ -134,14 +155,28 @@ internal sealed class LedgerAudit(Kernel kernel, ExperimentDefinition experiment
     /// <summary>Null for an entry that is not committed, which the other checks report.</summary>
     private EntryFacts? FactsOf(LogIndex index) => _entries.ElementAtOrDefault((int)index.Value);
 
-    private EntryFacts? LastBatchUpTo(long index) => _entries.Take((int)index + 1).LastOrDefault(facts => facts.Results is not null);
-
     private void Replay(LogEntry entry)
     {
-        HasSwitched |= entry.Payload is OperationPayload { Operation: var operation } && operation == LedgerSwitch.Operation;
+        if (entry.Payload is OperationPayload { Operation: var operation })
+        {
+            _store.Apply(operation);
+            HasSwitched |= operation == LedgerSwitch.Operation;
+            RequireVersion(entry.Index, HasSwitched ? OlderReleases.WithLedgerSwitch : 0);
+        }
         BatchReference? batch = (entry.Payload as BatchPayload)?.Reference;
-        TransferResult[]? results = batch is not null && TakeIfNew(batch.Id) ? Execute(entry.Index, batch) : null;
-        _entries.Add(new EntryFacts(kernel.Now, _plain.Hash, _plain.Contracts, batch, results));
+        PlainResult[]? results = batch is not null && TakeIfNew(batch.Id) ? Execute(entry.Index, batch) : null;
+        _entries.Add(new EntryFacts(world.Kernel.Now, _plain.Hash, _plain.Contracts, _store.Values, batch, results));
+    }
+
+    /// <summary>Every node that has applied an entry must be able to read all later ones. A new network does not wait for the
+    /// others.</summary>
+    private void RequireVersion(LogIndex index, int needed)
+    {
+        if (needed <= _version)
+            return;
+        _version = needed;
+        if (world.Nodes.FirstOrDefault(node => TakesPart(node.Id) && node.NewestVersion < needed) is { } older)
+            note($"{Property}: entry {index} needs protocol version {needed}, so the release of {older.Id} cannot read it");
     }
 
     private bool TakeIfNew(BatchId id)
@@ -152,23 +187,22 @@ internal sealed class LedgerAudit(Kernel kernel, ExperimentDefinition experiment
         return true;
     }
 
-    private TransferResult[] Execute(LogIndex index, BatchReference batch)
+    private PlainResult[] Execute(LogIndex index, BatchReference batch)
     {
         if (!_closed.TryGetValue(batch.Digest, out IReadOnlyList<TransactionGroup>? groups))
         {
             note($"{Property}: entry {index} orders a batch that no node has closed");
             return [];
         }
-        List<TransferResult> results = [];
+        List<PlainResult> results = [];
         foreach (ReadOnlyMemory<byte> transaction in groups.SelectMany(group => group.Transactions()))
         {
-            if (experiment.Crypto.Scheme != SignatureScheme.None && MarkedSignatures.IsForged(transaction.Span))
+            if (Experiment.Crypto.Scheme != SignatureScheme.None && MarkedSignatures.IsForged(transaction.Span))
                 note($"{Property}: entry {index} has a transaction with a forged signature");
-            results.Add(_plain.Execute(new CallPlace(index.Value, results.Count), transaction.Span));
+            RequireVersion(index, OlderReleases.VersionFor(transaction.Span));
+            (long, long)? earlier = _plain.EarlierOf(transaction.Span);
+            results.Add(new PlainResult(_plain.Execute(new CallPlace(index.Value, results.Count), transaction.Span), earlier));
         }
         return [.. results];
     }
-
-    /// <summary>The plain ledger after an entry. Results are null unless the entry orders a batch for the first time.</summary>
-    private sealed record EntryFacts(VirtualTime CommittedAt, ulong Hash, int Contracts, BatchReference? Batch, TransferResult[]? Results);
 }

@@ -2,6 +2,7 @@ using System.Buffers.Binary;
 using Aurigraph.Applications.Schedules;
 using Aurigraph.Node.Ledger;
 using Aurigraph.Node.Transactions;
+using Aurigraph.Units;
 
 namespace Aurigraph.Simulation.Ledgers;
 
@@ -9,10 +10,12 @@ namespace Aurigraph.Simulation.Ledgers;
 /// ledger of a node, whose results are compared with it. Only the hash by which both sum up their balances is the same.</summary>
 /// <param name="accounts">The accounts.</param>
 /// <param name="calls">Executes the calls, whose meaning only the application knows.</param>
-internal sealed class PlainLedger(AccountSettings accounts, ApplicationAudit calls)
+/// <param name="constants">Those that the simulation has lowered.</param>
+internal sealed class PlainLedger(AccountSettings accounts, ApplicationAudit calls, NodeConstants constants)
 {
     private const ulong NonceWindow = 64;
-    private const int RememberedTransfers = 8_192;
+
+    private readonly int _contractsMax = constants.Of(NodeConstant.Contracts, 4_096);
 
     // Each account that has changed, with all its versions.
     private readonly Dictionary<long, List<AccountVersion>> _versions = [];
@@ -25,6 +28,9 @@ internal sealed class PlainLedger(AccountSettings accounts, ApplicationAudit cal
     /// <summary>The <see cref="BalanceHash"/> of all balances.</summary>
     public ulong Hash { get; private set; }
 
+    /// <summary>For so many executions a repeated transfer is recognised, if nonces are not ordered.</summary>
+    public int RememberedTransfers { get; } = constants.Of(NodeConstant.RecentTransfers, 8_192);
+
     /// <summary>The number of different contracts that are deployed.</summary>
     public int Contracts => _contracts.Count;
 
@@ -33,7 +39,7 @@ internal sealed class PlainLedger(AccountSettings accounts, ApplicationAudit cal
     {
         long index = place.Entry;
         var head = Head.Of(transaction);
-        Head key = accounts.HasNonces ? head with { Payee = 0, Amount = 0 } : head;
+        Head key = KeyOf(head);
         if (WhySkipped(head, key) is { } skipped)
             return new TransferResult(skipped, Earlier(head, key));
         if (accounts.HasNonces && Exists(head.Payer))
@@ -44,7 +50,7 @@ internal sealed class PlainLedger(AccountSettings accounts, ApplicationAudit cal
         bool isCall = Call.IsMarked(transaction);
         void Write(int account, long balance) => Change(account, Latest(account) with { Index = index, Balance = balance });
         TransferOutcome outcome = isCall ? calls.Execute(place, transaction, account => Latest(account).Balance, Write) : Pay(index, head);
-        if (outcome == TransferOutcome.NoTransfer)
+        if (outcome == TransferOutcome.NoTransfer && _contracts.Count < _contractsMax)
         {
             ReadOnlySpan<byte> code = isCall ? ContractDeployment.CodeOf(transaction) : transaction.Slice(Head.Size, head.CodeLength);
             _contracts.Add(Convert.ToHexString(code));
@@ -57,6 +63,11 @@ internal sealed class PlainLedger(AccountSettings accounts, ApplicationAudit cal
     public long? EntryOf(long payer, ulong nonce) =>
         _executed.TryGetValue(new Head(payer, 0, 0, nonce), out Executed found) ? found.Index : null;
 
+    /// <summary>The entry that has last executed a transaction with the same key, and how many executions ago; null if none
+    /// has.</summary>
+    public (long Entry, long Age)? EarlierOf(ReadOnlySpan<byte> transaction) =>
+        _executed.TryGetValue(KeyOf(Head.Of(transaction)), out Executed found) ? (found.Index, _executions - found.Number + 1) : null;
+
     /// <summary>The versions of an account from the one that it had after an entry on.</summary>
     public IEnumerable<AccountVersion> VersionsSince(long account, long index)
     {
@@ -65,6 +76,8 @@ internal sealed class PlainLedger(AccountSettings accounts, ApplicationAudit cal
     }
 
     private AccountVersion Initial => new(0, accounts.InitialBalance, null);
+
+    private Head KeyOf(Head head) => accounts.HasNonces ? head with { Payee = 0, Amount = 0 } : head;
 
     private bool Exists(long account) => account >= 0 && account < accounts.Count;
 

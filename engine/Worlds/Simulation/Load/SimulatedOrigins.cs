@@ -57,7 +57,7 @@ internal sealed class SimulatedOrigins(SimulatedWorld world) : IClientNetwork
     public TransactionGroup Make(NodeId node, TransactionGroup group)
     {
         if (world.Full is { } full)
-            return group.Content.IsEmpty ? full.Fill(group) : group;
+            return group.Content.IsEmpty ? full.Fill(node, group) : group;
         return world.Experiment.Workload.Mix is { } mix && group.Shapes.IsEmpty ? WithShapes(group, mix) : group;
     }
 

@@ -21,9 +21,14 @@ internal sealed class ReadinessAudit(SimulatedWorld world, Action<string?> note)
     // Over all incarnations: the last entry from which a node has reported outcomes.
     private readonly Dictionary<NodeId, LogIndex> _reported = [];
 
+    // Nodes whose incarnation has run beside a validator of a release without queries. They had to go by the entries that they received.
+    private readonly HashSet<NodeId> _untold = [];
+
     /// <inheritdoc/>
     public void On(NodeEvent nodeEvent)
     {
+        if (nodeEvent is NodeDied)
+            _untold.Remove(nodeEvent.Node);
         if (nodeEvent is Executed { Results.IsEmpty: false } executed)
             _reported[executed.Node] = LogIndex.Max(_reported.GetValueOrDefault(executed.Node), executed.Index);
         // Catching up may take less time than lies between two looks.
@@ -41,13 +46,15 @@ internal sealed class ReadinessAudit(SimulatedWorld world, Action<string?> note)
 
     private string? Violation(SimulatedNode node)
     {
-        if (node.Peers is not { } peers)
+        if (node.Peers is not { } peers || node.IsForeign)
             return null;
+        if (world.Nodes.Any(other => other.Id.Role == NodeRole.Validator && other.NewestVersion < OlderReleases.WithQueries))
+            _untold.Add(node.Id);
         Standing standing = peers.Readiness.Judge();
         if (standing.NotReady is null && node.Clock.Now - node.Lanes!.DeafSince is { } silence && silence > peers.Readiness.SilenceMax)
             return $"{Property}: {node.Id} is ready, although no validator has reached it for {silence}";
         (LogIndex applied, LogIndex reported) = (peers.Position.Current.Applied, _reported.GetValueOrDefault(node.Id));
-        return standing.Outdated is null && applied < reported
+        return standing.Outdated is null && applied < reported && !_untold.Contains(node.Id)
             ? $"{Property}: {node.Id} shows its balances after entry {applied} as current, but has reported outcomes of entry {reported}"
             : null;
     }

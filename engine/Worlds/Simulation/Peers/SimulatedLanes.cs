@@ -1,30 +1,37 @@
 using Aurigraph.Node;
 using Aurigraph.Node.Agreement;
 using Aurigraph.Node.Ports;
+using Aurigraph.Node.Wire;
 using Aurigraph.Units;
 
 namespace Aurigraph.Simulation.Peers;
 
 /// <summary>The lanes of one incarnation of a node. As on real sockets, validators have lanes to and from all nodes, and other nodes open
 /// one to each other when they have something to send.</summary>
-/// <remarks>Not modelled: the time of a handshake, and the time until a sender notices that its lane is down. A lane is up exactly while
+/// <remarks>A node that is held at an older protocol version stands for the release whose newest version that is.
+/// Not modelled: the time of a handshake, and the time until a sender notices that its lane is down. A lane is up exactly while
 /// both nodes run and its path is not cut.</remarks>
 /// <param name="self">The node.</param>
 /// <param name="incarnation">Tells this start from others.</param>
 /// <param name="keeper">Knows the other nodes.</param>
 /// <param name="network">Carries the messages.</param>
 /// <param name="clock">The node's clock.</param>
-internal sealed class SimulatedLanes(NodeId self, long incarnation, LaneKeeper keeper, INetworkPort network, IClock clock)
+/// <param name="failed">Stops the node because of a message that it cannot read.</param>
+internal sealed class SimulatedLanes(
+    NodeId self, long incarnation, LaneKeeper keeper, INetworkPort network, IClock clock, Action<Exception> failed)
     : IPeerLanes, INetworkPort, INetworkReceiver
 {
     private readonly Dictionary<NodeId, (SimulatedLanes Peer, int Version)> _up = [];
     private readonly HashSet<NodeId> _wanted = [];
-    private readonly HashSet<NodeId> _met = [];
+
+    // For each peer that has been met: whether both sides knew queries then.
+    private readonly Dictionary<NodeId, bool> _knowsQueries = [];
 
     // For each peer, the start that has greeted last, and the number of its last notice.
     private readonly Dictionary<NodeId, (long Incarnation, long Notice)> _heard = [];
     private NodeEntry? _node;
     private long _notices;
+    private int _newest;
 
     /// <summary>Since when no message of a validator can reach the node, by its own clock; null while one can.</summary>
     public VirtualTime? DeafSince { get; private set; }
@@ -37,6 +44,7 @@ internal sealed class SimulatedLanes(NodeId self, long incarnation, LaneKeeper k
     public void Open(NodeEntry node)
     {
         _node = node;
+        _newest = Range.Newest;
         keeper.Add(self, this);
     }
 
@@ -58,7 +66,7 @@ internal sealed class SimulatedLanes(NodeId self, long incarnation, LaneKeeper k
         if (reached is null || Range.SharedWith(reached.Range) is not { } version)
             return;
         _up[peer] = (reached, version);
-        _met.Add(peer);
+        _knowsQueries[peer] = version >= OlderReleases.WithQueries;
         reached.OnGreeted(self, incarnation, version);
         Agreement?.LaneUp(peer, version);
         _node!.Connected(peer);
@@ -78,7 +86,7 @@ internal sealed class SimulatedLanes(NodeId self, long incarnation, LaneKeeper k
     public int VersionOf(NodeId peer, TrafficClass trafficClass) => _up.GetValueOrDefault(peer).Version;
 
     /// <inheritdoc/>
-    public bool? KnowsQueries(NodeId peer) => _met.Contains(peer) ? true : null;
+    public bool? KnowsQueries(NodeId peer) => _knowsQueries.TryGetValue(peer, out bool knows) ? knows : null;
 
     /// <inheritdoc/>
     public void Connect(NodeId peer)
@@ -89,13 +97,15 @@ internal sealed class SimulatedLanes(NodeId self, long incarnation, LaneKeeper k
 
     /// <inheritdoc/>
     public SendResult Tell(NodeId peer, PeerNotice notice) =>
-        network.Send(peer, new NoticeMessage(notice, incarnation, ++_notices), TrafficClass.Control);
+        network.Send(peer, new NoticeMessage(NoticeCodec.Write(notice), incarnation, ++_notices), TrafficClass.Control);
 
     /// <inheritdoc/>
     public SendResult Send(NodeId to, NetworkMessage message, TrafficClass trafficClass)
     {
         Connect(to);
-        return network.Send(to, message, trafficClass);
+        // Without a shared version the handshake fails, so nothing reaches the peer.
+        bool isRefused = !_up.ContainsKey(to) && keeper.Reach(self, to) is { } peer && Range.SharedWith(peer.Range) is null;
+        return isRefused ? SendResult.Accepted : network.Send(to, message, trafficClass);
     }
 
     /// <inheritdoc/>
@@ -106,7 +116,8 @@ internal sealed class SimulatedLanes(NodeId self, long incarnation, LaneKeeper k
     {
         if (message is not NoticeMessage told)
         {
-            _node!.Receiver.Receive(from, message, trafficClass);
+            if (CanRead(from, OlderReleases.VersionFor(message), message.GetType().Name))
+                _node!.Receiver.Receive(from, message, trafficClass);
             return;
         }
         // A notice belongs to its connection, which neither repeats it nor outlives the next greeting.
@@ -114,11 +125,20 @@ internal sealed class SimulatedLanes(NodeId self, long incarnation, LaneKeeper k
         if (told.Incarnation != greeted || told.Number <= last)
             return;
         _heard[from] = (greeted, told.Number);
-        Agreement?.Heard(from, told.Notice);
+        PeerNotice notice = NoticeCodec.Read(told.Bytes);
+        if (CanRead(from, OlderReleases.VersionFor(notice), nameof(PeerNotice)))
+            Agreement?.Heard(from, notice);
     }
 
     /// <inheritdoc/>
     public void Drained(NodeId peer, TrafficClass trafficClass) => _node?.Receiver.Drained(peer, trafficClass);
+
+    private bool CanRead(NodeId from, int needed, string what)
+    {
+        if (needed > _newest)
+            failed(new InvariantException(self, $"a release with protocol version {_newest} cannot read the {what} of {from}"));
+        return needed <= _newest;
+    }
 
     private void TakeDown(NodeId peer)
     {
@@ -133,14 +153,14 @@ internal sealed class SimulatedLanes(NodeId self, long incarnation, LaneKeeper k
         Agreement?.Greeted(peer, start, version);
     }
 
-    private sealed class NoticeMessage(PeerNotice notice, long incarnation, long number) : NetworkMessage
+    private sealed class NoticeMessage(byte[] bytes, long incarnation, long number) : NetworkMessage
     {
         /// <summary>The size of a real frame with a history.</summary>
         public override long WireSize => 90;
 
         public override ulong TraceHash => StableHash.Mix(StableHash.Empty, number);
 
-        public PeerNotice Notice => notice;
+        public byte[] Bytes => bytes;
 
         public long Incarnation => incarnation;
 

@@ -41,7 +41,7 @@ internal static class RecoveryJudge
             problems.Add("there is no leader");
         if (world.Recorder.Transactions.InFlight is > 0 and var waiting)
             problems.Add($"{Counted.With(waiting, "transaction", "is", "are")} neither final nor rejected");
-        if (world.Load.CountSendable() is > 0 and var held)
+        if (world.Sendable is > 0 and var held)
             problems.Add($"clients still hold {Counted.Of(held, "transaction")}");
         if (world.Operations is { IsQuiet: false })
             problems.Add("operations of clients are unanswered");

@@ -25,6 +25,12 @@ internal interface INodeStores
     /// <summary>The requests that fail now, once for each fault.</summary>
     List<DiskRequests> Errors { get; }
 
+    /// <summary>Whether a fault has damaged the disk, so that the node may refuse it.</summary>
+    bool IsDamaged { get; }
+
+    /// <summary>Whether the folder has another history than the network.</summary>
+    bool IsForeign => false;
+
     /// <summary>Tells the stores the free room on their disk, in bytes.</summary>
     void SetFreeBytes(long bytes);
 
@@ -56,4 +62,7 @@ internal interface INodeStores
 
     /// <summary>Flips a bit in the log while the node is down.</summary>
     void DamageLog();
+
+    /// <summary>Damages a part of the data folder while the node is down. An operator repairs it at the next start.</summary>
+    void Damage(FolderPart part) => throw new NotSupportedException("Only stores in full detail have files.");
 }

@@ -64,6 +64,9 @@ internal sealed class ModelledStores : INodeStores
     public void SetFreeBytes(long bytes) => _log.FreeBytes = bytes;
 
     /// <inheritdoc/>
+    public bool IsDamaged => _log.DamageFound(_self) is not null;
+
+    /// <inheritdoc/>
     public string? Open()
     {
         if (_log.DamageFound(_self) is { } damage)

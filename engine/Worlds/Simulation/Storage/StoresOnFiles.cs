@@ -1,16 +1,15 @@
 using Aurigraph.Experiment;
 using Aurigraph.Experiment.Faults;
 using Aurigraph.Node;
+using Aurigraph.Node.Agreement;
 using Aurigraph.Node.Events;
 using Aurigraph.Node.Ledger;
 using Aurigraph.Node.Ports;
 using Aurigraph.Simulation.Files;
 using Aurigraph.Simulation.Ledgers;
-using Aurigraph.Simulation.Recording;
 using Aurigraph.Simulation.World;
 using Aurigraph.Storage;
 using Aurigraph.Storage.Archives;
-using Aurigraph.Storage.Faults;
 using Aurigraph.Storage.Folders;
 using Aurigraph.Storage.Machines;
 using Aurigraph.Units;
@@ -19,7 +18,7 @@ using Aurigraph.Worlds;
 namespace Aurigraph.Simulation.Storage;
 
 /// <summary>Runs a live node's stores on files in memory, for <c>simulation.detail: full</c>.</summary>
-internal sealed class StoresOnFiles : INodeStores
+internal sealed partial class StoresOnFiles : INodeStores
 {
     private readonly SimulatedNode _node;
     private readonly NodeSettings _settings;
@@ -29,6 +28,7 @@ internal sealed class StoresOnFiles : INodeStores
     private readonly Action _diskFailed;
     private readonly MemoryDisk _disk = new();
     private readonly DurabilityAudit _audit = new();
+    private readonly ArchiveAudit _archive;
     private SimulatedProcess _process;
     private NodeStorage? _storage;
     private AgreementFiles? _files;
@@ -36,11 +36,8 @@ internal sealed class StoresOnFiles : INodeStores
     private StoredLog _lastLog = new(null, []);
     private int _processes;
 
-    // The cluster exists when the run begins, so a node's first disk needs no founding.
-    private bool _needsPreset = true;
-
-    // Whether a fault has destroyed data, so that the node is right to refuse its folder.
-    private bool _isDamaged;
+    // Unless the scenario asks for a founding, the cluster exists when the run begins.
+    private bool _needsPreset;
 
     // The operator keeps a backup until the node has started from its copy, and copies it again if the power fails before that.
     private MemoryFolder? _backup;
@@ -60,7 +57,7 @@ internal sealed class StoresOnFiles : INodeStores
         NodeStorageSettings stored = LedgerSetup.StorageOf(Experiment, node.Container.Definition, _settings);
         // The model of lookups has the threads, so each lookup reaches it in one piece.
         Settings = stored with { SegmentSize = Experiment.Simulation.SegmentSize, State = stored.State with { ReadThreads = 1 } };
-        _process = NewProcess();
+        (_process, _archive, _needsPreset) = (NewProcess(), new ArchiveAudit(node.Id, world), !Experiment.Simulation.Founding);
     }
 
     /// <inheritdoc/>
@@ -90,9 +87,10 @@ internal sealed class StoresOnFiles : INodeStores
     /// <summary>The archive of a running node that keeps one; otherwise null.</summary>
     public ArchiveFeed? Feed => _node.IsUp ? _feed : null;
 
-    private ExperimentDefinition Experiment => _world.Experiment;
+    /// <summary>The trail of the node's latest start; null before the first.</summary>
+    public LedgerTrail? Trail => _files?.Trail;
 
-    private int NewestVersion => _node.IsUpgraded ? PeerVersions.Newest : _settings.Peers.NewestVersion;
+    private ExperimentDefinition Experiment => _world.Experiment;
 
     /// <inheritdoc/>
     public void SetFreeBytes(long bytes) => _disk.FreeBytes = bytes;
@@ -108,11 +106,12 @@ internal sealed class StoresOnFiles : INodeStores
         catch (Exception refusal) when (refusal is StorageException or IOException)
         {
             _process.Kill(isInMidWrite: false);
-            OnRefused(refusal);
-            return refusal.Message;
+            return OnRefused(refusal) ? Open() : refusal.Message;
         }
-        _backup = null;
-        _world.Note(_audit.OnOpened(_node.Id, _storage!));
+        OnStarted();
+        _world.Note(_audit.OnOpened(_node.Id, _storage!, _files!.Versions));
+        if (_feed is not null && !IsForeign)
+            _archive.OnOpened(_feed, _storage!.ArchiveEnd, State.Recover()?.Applied ?? LogIndex.Zero);
         _lastLog = Log.Recover().State is { } log ? new StoredLog(log.LogBegin, log.Entries) : new StoredLog(null, []);
         if (_feed is not null)
             StartRetention(_feed);
@@ -127,15 +126,15 @@ internal sealed class StoresOnFiles : INodeStores
         NodePorts own = ports with
         {
             Log = new BodyReportingLog(new TimedLog(Log, _times), settings.Self, ports.Probe, _world.Actors),
-            Probe = _feed is null ? ports.Probe : new ProbeChain(ports.Probe, _feed),
+            Probe = _feed is null ? ports.Probe : new ProbeChain(ports.Probe, IsForeign ? _feed : new ProbeChain(_feed, _archive)),
             Peers = ports.Peers! with { Folder = _files, Archive = _feed is null ? null : new ArchiveContent(_feed) },
         };
         NodeSettings started = _settings with
         {
             StartedAt = _process.Time.GetUtcNow().ToUnixTimeMilliseconds(),
-            Peers = _settings.Peers with { NewestVersion = NewestVersion },
+            Peers = _settings.Peers with { NewestVersion = _node.NewestVersion },
         };
-        return (started, _world.Complete(_node.Id, own));
+        return (started, _world.Complete(_node, own));
     }
 
     /// <inheritdoc/>
@@ -166,16 +165,20 @@ internal sealed class StoresOnFiles : INodeStores
     public void Close(DiskAfterCrash disk)
     {
         _lastLog = Durable;
+        if (_feed is not null && !IsForeign)
+            _archive.OnClosed(_feed, _storage!.ArchiveEnd);
         _process.Kill(isInMidWrite: disk is DiskAfterCrash.Torn or DiskAfterCrash.Unsynced);
-        _audit.OnClosed();
+        _audit.OnClosed(_node.Peers!.Agreement!.Status);
+        KeepCopy();
     }
 
     /// <inheritdoc/>
     public void Wipe()
     {
         _disk.Wipe();
-        _audit.Forget();
-        (_lastLog, _needsPreset, _isDamaged, _backup) = (new StoredLog(null, []), false, false, null);
+        ForgetAll();
+        (_lastLog, _needsPreset, _backup) = (new StoredLog(null, []), false, null);
+        (_damage, _hasLostAnything, IsForeign) = (null, false, false);
     }
 
     /// <inheritdoc/>
@@ -193,16 +196,21 @@ internal sealed class StoresOnFiles : INodeStores
             _process.Reached(SimulatedRarePaths.NameLost);
         if (Experiment.Storage.Sync != SyncMode.None)
             return;
-        _isDamaged = true;
-        _audit.Forget();
+        _hasLostAnything = true;
+        ForgetAll();
     }
 
-    /// <inheritdoc/>
-    public void DamageLog() => _isDamaged |= LogDamage.FlipBit(Folder);
+    /// <summary>Reads the archive of a running node, if it keeps one. Returns the violation, if any.</summary>
+    public string? CheckArchive() => Feed is { } feed && !IsForeign ? _archive.Read(feed) : null;
+
+    /// <summary>Starts a process on another disk, whose writes nobody follows.</summary>
+    public SimulatedProcess NewProcessOn(MemoryDisk disk, SeededGenerator draws) =>
+        new(_world.Kernel, disk, _times, draws, () => _node.Clock.DateError) { Constants = Experiment.Simulation.Constants };
 
     private SimulatedProcess NewProcess() =>
         new(_world.Kernel, _disk, _times, _generator.Derive("process", _processes++), () => _node.Clock.DateError)
         {
+            Constants = Experiment.Simulation.Constants,
             Watcher = _audit,
             RarePathTaken = path => _world.Recorder.On(new RarePathTaken(_node.Id, path)),
         };
@@ -215,7 +223,7 @@ internal sealed class StoresOnFiles : INodeStores
             _storage.PresetFounding();
         _needsPreset = false;
         LedgerState state = _storage.RecoverState();
-        _files = _storage.OpenAgreement(NewestVersion);
+        _files = _storage.OpenAgreement(_node.NewestVersion);
         _feed = LedgerSetup.KeepsArchive(_settings) ? _storage.FeedArchive(state) : null;
     }
 
@@ -223,7 +231,7 @@ internal sealed class StoresOnFiles : INodeStores
     {
         var retention = new ArchiveRetention(feed, Experiment.Storage.Retention, () => long.MaxValue, _process.Time)
         {
-            Deleting = deletion => _world.Note(_world.Ledger.OnDeleted(_node.Id, deletion)),
+            Deleting = IsForeign ? _ => { } : _archive.OnDeleted,
         };
         Task look = Task.CompletedTask;
         _ = _process.Time.CreateTimer(Look, null, retention.Interval, retention.Interval);
@@ -243,23 +251,22 @@ internal sealed class StoresOnFiles : INodeStores
 
     private bool IsDueToFault(Exception failure) => Errors.Count > 0 && failure.GetBaseException() is IOException;
 
-    private void OnRefused(Exception refusal)
+    /// <summary>Returns whether the start should be tried again at once.</summary>
+    private bool OnRefused(Exception refusal)
     {
-        if (IsDueToFault(refusal))
-        {
-            _process.Reached(SimulatedRarePaths.StartFailed);
-            _diskFailed();
-        }
-        else if (!_isDamaged)
-        {
-            _world.Note($"{RecoveryJudge.Survival}: {_node.Id} does not start, although its disk was not damaged: {refusal.Message}");
-        }
+        if (!IsDueToFault(refusal))
+            return OnFolderRefused(refusal);
+        _process.Reached(SimulatedRarePaths.StartFailed);
+        _diskFailed();
+        return false;
     }
 
     private void OnFailed(Exception failure)
     {
         if (IsDueToFault(failure))
             _diskFailed();
+        else if (IsForeign)
+            _node.StopSoon();
         else
             _world.Recorder.On(new NodeFailed(_node.Id, failure));
     }

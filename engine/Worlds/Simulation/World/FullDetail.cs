@@ -5,6 +5,7 @@ using Aurigraph.Node.Ledger;
 using Aurigraph.Node.Ports;
 using Aurigraph.Simulation.Clients;
 using Aurigraph.Simulation.Cores;
+using Aurigraph.Simulation.Files;
 using Aurigraph.Simulation.Ledgers;
 using Aurigraph.Simulation.Network;
 using Aurigraph.Simulation.Peers;
@@ -22,27 +23,33 @@ internal sealed class FullDetail
 {
     private readonly SimulatedWorld _world;
     private readonly SeededGenerator _draws;
-    private readonly DrawnTransactions _transactions;
     private readonly ReadinessAudit _readiness;
 
+    // The nodes that have yet to answer the last question about all accounts.
+    private readonly SortedSet<NodeId> _asked = [];
+    private bool _isAudited;
+
     /// <summary>Adds the detail to a world that has its recorder, but no nodes yet.</summary>
-    public FullDetail(SimulatedWorld world, IActorRefProvider actors)
+    public FullDetail(SimulatedWorld world, IActorRefProvider actors, IReadOnlyDictionary<NodeId, MemoryFolder> foreignDisks)
     {
-        (_world, Actors) = (world, actors);
+        (_world, Actors, ForeignDisks) = (world, actors, foreignDisks);
         _draws = new SeededGenerator(Experiment.Seed).Derive("full detail");
         var rude = RudeClient.Of(Experiment, _draws.Derive("changed calls"));
-        _transactions = new DrawnTransactions(Experiment, _draws.Derive("transactions"), rude);
+        Transactions = new DrawnTransactions(Experiment, _draws.Derive("transactions"), rude);
         Application = new ApplicationAudit(Experiment, Note, rude);
-        Ledger = new LedgerAudit(Kernel, Experiment, Note, Application);
+        Ledger = new LedgerAudit(world, Note, Application);
         _readiness = new ReadinessAudit(world, Note);
         Kernel.Post(_readiness);
         if (Experiment.MustRecover)
             Kernel.Post(new StreamAudit(world, Note));
-        string[] properties = [DurabilityAudit.Property, LedgerAudit.Property, LedgerAudit.ArchiveProperty, ReadinessAudit.Property];
+        string[] properties =
+            [DurabilityAudit.Property, LedgerAudit.Property, ArchiveAudit.Property, ReadinessAudit.Property, LimitAudit.Property];
         foreach (string property in properties)
             Recorder.Audited.Add(property);
         if (Experiment.Workload.Mix is not null)
             Recorder.Audited.Add(ApplicationAudit.Property);
+        if (foreignDisks.Count > 0)
+            Recorder.Audited.Add(ForeignNode.Property);
         if (RecipeClient.PayerOf(Experiment) is null)
             return;
         Client = new RecipeClient(world, Ledger, _draws.Derive("client"), Note);
@@ -62,6 +69,15 @@ internal sealed class FullDetail
     /// <summary>The provider of all actors.</summary>
     public IActorRefProvider Actors { get; }
 
+    /// <summary>Makes the transactions of the clients.</summary>
+    public DrawnTransactions Transactions { get; }
+
+    /// <summary>The stores of all nodes.</summary>
+    public IEnumerable<StoresOnFiles> Stores => _world.Nodes.Select(node => (StoresOnFiles)node.Stores);
+
+    /// <inheritdoc cref="ForeignNode.DisksFor"/>
+    public IReadOnlyDictionary<NodeId, MemoryFolder> ForeignDisks { get; }
+
     /// <summary>Compares the nodes with the plain model.</summary>
     public LedgerAudit Ledger { get; }
 
@@ -72,42 +88,76 @@ internal sealed class FullDetail
     public RecipeClient? Client { get; }
 
     /// <summary>What protocols and clients have yet to do although nothing is in their way, as clauses.</summary>
-    public IEnumerable<string> Backlog => Client?.Backlog is { } open ? PeerBacklog.Of(_world).Prepend(open) : PeerBacklog.Of(_world);
+    public IEnumerable<string> Backlog => _asked.Select(node => $"{node} does not answer a question about its accounts")
+        .Concat(Client?.Backlog is { } open ? [open] : []).Concat(Leaks).Concat(PeerBacklog.Of(_world));
+
+    /// <summary>Whether nodes take the kinds of the load. Calls wait until the network has agreed on a version that has them.</summary>
+    public bool TakesLoad => Experiment.Workload.Mix is null || _world.Nodes.Any(node => node.Peers?.Agreement!.AllowsCalls == true);
+
+    private IEnumerable<string> Leaks => _world.Nodes
+        .Where(node => _isAudited && node.Container.Memory.UsedBy(node.Index, MemoryAccount.Mempool).Bytes > 0)
+        .Select(node => $"the mempool of {node.Id} holds memory, although no transaction is open");
 
     /// <summary>Records a violation, if there is one and safety is checked.</summary>
     public void Note(string? violation) => Recorder.Safety.Note(Experiment.SafetyChecks ? violation : null);
 
     /// <summary>Completes the ports of a node that starts.</summary>
-    public NodePorts Complete(NodeId node, NodePorts ports)
+    public NodePorts Complete(SimulatedNode node, NodePorts ports)
     {
-        Ledger.OnState(node, ports.State.Recover() ?? LedgerState.Empty);
+        if (!node.IsForeign)
+            Ledger.OnState(node.Id, ports.State.Recover() ?? LedgerState.Empty);
+        var audits = new ProbeChain(new ProbeChain(Ledger, _readiness), new LimitAudit(Experiment, Note));
         return ports with
         {
-            Network = new EncodingPort(node, ports.Network),
+            Network = new EncodingPort(node.Id, ports.Network),
             Compute = new WorkingCompute(ports.Compute, ports.Generator.Derive("jobs"), Actors),
-            Probe = new ProbeChain(ports.Probe, new ProbeChain(Ledger, _readiness)),
+            Probe = node.IsForeign ? ports.Probe : new ProbeChain(ports.Probe, audits),
             Signatures = Experiment.Crypto.Scheme == SignatureScheme.None ? null : new MarkedSignatures(),
         };
     }
 
-    /// <summary>Gives a submission its bytes. Some clients also ask a node for an account.</summary>
-    public TransactionGroup Fill(TransactionGroup group)
+    /// <summary>Gives a submission for a node its bytes. Some clients also ask a node for an account.</summary>
+    public TransactionGroup Fill(NodeId node, TransactionGroup group)
     {
-        if (_transactions.DrawQuestion() is { } account)
+        if (Transactions.DrawQuestion() is { } account)
         {
             SimulatedNode asked = _world.Nodes[(int)_draws.NextInt64(_world.Nodes.Count)];
             asked.ReadAccount(account, reading => Ledger.OnReading(asked.Id, account, reading));
         }
-        return _transactions.Fill(group);
+        bool mayDeploy = Experiment.Live.ProtocolVersion is null or >= ProtocolVersions.WithContracts
+            || _world.Find(node).Peers?.Agreement!.Status.StateVersion >= ProtocolVersions.WithContracts;
+        return Transactions.Fill(group, mayDeploy);
     }
 
     /// <summary>Checks the archives of the running nodes, at the end of the run.</summary>
     public void CheckArchives()
     {
-        foreach (SimulatedNode node in _world.Nodes)
+        foreach (StoresOnFiles stores in Stores)
+            Note(stores.CheckArchive());
+    }
+
+    /// <summary>Audits a network that has settled. Two nodes that execute are asked for all accounts, and their folders are opened
+    /// again. With more nodes, a run would mostly audit.</summary>
+    public void Audit()
+    {
+        const int AuditedMax = 2;
+        _isAudited = true;
+        SimulatedNode[] executing = [.. _world.Nodes.Where(node => node.IsUp && node.Id.Role != NodeRole.Slim)];
+        long[] accounts = [.. Enumerable.Range(0, (int)Experiment.Workload.Accounts.Count).Select(account => (long)account)];
+        foreach (SimulatedNode node in executing.OrderBy(_ => _draws.NextUInt64()).Take(AuditedMax))
         {
-            if (node.Stores is StoresOnFiles { Feed: { } archive })
-                Note(Ledger.CheckArchive(node.Id, archive));
+            _asked.Add(node.Id);
+            node.ReadAccounts(accounts, readings => OnAllAccounts(node.Id, readings));
+            if (Experiment.Storage is { Engine: not StateEngine.Memory, Sync: SyncMode.Batch })
+                Note(new FolderAudit((StoresOnFiles)node.Stores, this, _draws).Run());
         }
+    }
+
+    private void OnAllAccounts(NodeId node, AccountReading[]? readings)
+    {
+        if (readings is not null)
+            _asked.Remove(node);
+        foreach ((int account, AccountReading reading) in (readings ?? []).Index())
+            Ledger.OnReading(node, account, reading);
     }
 }

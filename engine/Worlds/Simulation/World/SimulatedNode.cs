@@ -5,6 +5,7 @@ using Aurigraph.Node;
 using Aurigraph.Node.Admission;
 using Aurigraph.Node.Batches;
 using Aurigraph.Node.Events;
+using Aurigraph.Node.Intake;
 using Aurigraph.Node.Ledger;
 using Aurigraph.Node.Operations;
 using Aurigraph.Node.Ports;
@@ -45,7 +46,7 @@ internal sealed class SimulatedNode : IOperationTarget
     private readonly SimulatedDriver? _driver;
     private readonly ClientSocket? _socket;
     private readonly LaneKeeper? _keeper;
-    private readonly bool _hasDoor;
+    private readonly FullDetail? _full;
     private ClientPath? _path;
     private readonly long _openMax;
     private readonly ApplyClock _apply = new();
@@ -73,15 +74,14 @@ internal sealed class SimulatedNode : IOperationTarget
         (_experiment, _recorder, _clients) = (parts.Experiment, parts.Recorder, parts.Clients);
         _generator = new SeededGenerator(parts.Experiment.Seed).Derive("node", settings.Self.Key);
         (Clock, _keeper) = (new NodeClock(parts.Kernel), parts.Lanes);
-        _hasDoor = parts.Full?.Client is not null && settings.IsOrigin;
+        (_full, _openMax) = (parts.Full, settings.Origin.MempoolTransactions);
         NetworkNode = parts.Network.AddNode(settings.Self, container.Network, index, container.Definition.Region);
         (_threads, _driver) = (container.Loops.Count > 0 ? CreateThreads() : null, parts.Driver);
         if (_threads is not null && settings.IsOrigin)
         {
             _socket = new ClientSocket(_threads.Loop, _experiment.Costs.MessagePerByteNs, settings.Origin.MeanBytes, Admit);
             _path = parts.Traffic is null ? null : new ClientPath(parts, container, _threads, group => Receive(group));
-            _openMax = _experiment.ModelsProcessMemory
-                ? parts.BudgetOf(container.Definition).OpenTransactions : settings.Origin.MempoolTransactions;
+            _openMax = _experiment.ModelsProcessMemory ? parts.BudgetOf(container.Definition).OpenTransactions : _openMax;
         }
         _state = new VirtualStateStore(
             parts.Kernel,
@@ -133,7 +133,7 @@ internal sealed class SimulatedNode : IOperationTarget
     /// <summary>Its lanes; null whenever <see cref="Peers"/> is.</summary>
     public SimulatedLanes? Lanes { get; private set; }
 
-    /// <summary>The endpoints of its latest incarnation; null unless the world has a <see cref="RecipeClient"/> that may use it.</summary>
+    /// <summary>The endpoints of its latest incarnation; null unless the world has clients that use them.</summary>
     public ClientDoor? Door { get; private set; }
 
     /// <summary>The way of queries to it; null if it gets none.</summary>
@@ -141,6 +141,15 @@ internal sealed class SimulatedNode : IOperationTarget
 
     /// <summary>Whether it speaks the newest protocol version from its next start on, whatever the scenario holds it at.</summary>
     public bool IsUpgraded { get; set; }
+
+    /// <summary>The newest protocol version that its next start speaks.</summary>
+    public int NewestVersion => IsUpgraded ? PeerVersions.Newest : _experiment.Live.ProtocolVersion ?? PeerVersions.Newest;
+
+    /// <summary>Whether it has ever started.</summary>
+    public bool HasRun => _starts > 0;
+
+    /// <inheritdoc cref="INodeStores.IsForeign"/>
+    public bool IsForeign => Stores.IsForeign;
 
     /// <summary>Whether its memory holds the outcomes of transfers for less than <see cref="OutcomeMemory.Seconds"/>.</summary>
     public bool LacksRoomForOutcomes { get; }
@@ -212,7 +221,7 @@ internal sealed class SimulatedNode : IOperationTarget
         }
         _starts++;
         MachineLostAt = null;
-        if (_starts > 1)
+        if (_starts > 1 && !IsForeign)
             _recorder.On(new Restarted(Id, Stores.State.Recover() ?? LedgerState.Empty));
         if (_threads is not null)
             Runtime.OnStarted(_threads);
@@ -221,14 +230,8 @@ internal sealed class SimulatedNode : IOperationTarget
         IMemoryPort memory = Container.Memory.Open(Index);
         var port = new DeferredPort();
         _gate = new ClientGate(_clients);
-        Door = _hasDoor ? new ClientDoor(_kernel, Id, group => Admit(group)) : null;
-        INodeProbe watchers = Door is null ? _recorder : new ProbeChain(_recorder, Door);
-        _admission = _socket is null ? null : new AdmissionGate(Id, _openMax, AdmissionGate.HorizonOf(_experiment), watchers)
-        {
-            MempoolCapacity = Mempool.CapacityOf(_settings.Origin),
-        };
-        _probe = new IncarnationProbe(Id, (INodeProbe?)_admission ?? watchers);
-        Lanes = _keeper is null ? null : new SimulatedLanes(Id, _starts, _keeper, port, Clock);
+        _probe = new IncarnationProbe(Id, OpenEntrance());
+        Lanes = _keeper is null ? null : new SimulatedLanes(Id, _starts, _keeper, port, Clock, e => _recorder.On(new NodeFailed(Id, e)));
         var ports = new NodePorts
         {
             Network = (INetworkPort?)Lanes ?? port,
@@ -363,6 +366,31 @@ internal sealed class SimulatedNode : IOperationTarget
     /// <summary>Tells a running node which members should vote.</summary>
     public void SetVoters(IReadOnlyList<NodeId> voters) => _entry?.SetVoters(voters);
 
+    /// <summary>Stops this incarnation in an event of its own, because it may be in the middle of a handler.</summary>
+    public void StopSoon() => _kernel.Post(new OwnStop(this, _starts));
+
+    /// <summary>Creates what lies between clients and the new incarnation, and returns who gets its events.</summary>
+    private INodeProbe OpenEntrance()
+    {
+        bool isClosing = _experiment.Simulation.Closing;
+        INodeProbe watchers = IsForeign ? new ForeignNode(this, _full!, _actors) : _recorder;
+        bool hasDoor = _settings.IsOrigin && _full is not null && (isClosing || _full.Client is not null);
+        Door = hasDoor ? new ClientDoor(_kernel, this, LedgerSetup.CallsOf(_experiment, _settings.Origin), watchers) : null;
+        watchers = Door ?? (isClosing ? new ProbeChain(watchers, new SubmitterProbe()) : watchers);
+        if (_socket is null && Door is null)
+            return watchers;
+        _admission = new AdmissionGate(Id, _openMax, AdmissionGate.HorizonOf(_experiment), watchers)
+        {
+            MempoolCapacity = Mempool.CapacityOf(_settings.Origin),
+        };
+        Door?.Open(_admission, (int)_settings.Origin.TransactionBytes, group =>
+        {
+            _recorder.On(new Submitted(Id, group));
+            Enter(group);
+        });
+        return _admission;
+    }
+
     /// <summary>Stops the node after an error of its disk. This is an event of its own, because the node is in the middle of a
     /// handler.</summary>
     private void OnDiskFailed()
@@ -411,7 +439,7 @@ internal sealed class SimulatedNode : IOperationTarget
     /// <summary>Returns how many transactions of a submission the node got.</summary>
     private int Admit(TransactionGroup group)
     {
-        if (_entry is null)
+        if (_entry is null || IsForeign || Door is { IsServing: false })
         {
             Refuse(group);
             return 0;
@@ -419,9 +447,14 @@ internal sealed class SimulatedNode : IOperationTarget
         _recorder.On(new Submitted(Id, group));
         if ((_admission is null ? group : _admission.Admit(group, _kernel.Now)) is not { } admitted)
             return 0;
-        _probe!.OnReceived(admitted.Count);
-        _entry.Submit(admitted);
+        Enter(admitted);
         return admitted.Count;
+    }
+
+    private void Enter(TransactionGroup admitted)
+    {
+        _probe!.OnReceived(admitted.Count);
+        _entry!.Submit(admitted);
     }
 
     /// <summary>Rejects transactions that do not reach the node, by default because it is down or there is no leader.</summary>
@@ -429,6 +462,7 @@ internal sealed class SimulatedNode : IOperationTarget
     {
         _recorder.On(new Submitted(Id, group));
         _recorder.On(new Rejected(Id, reason, group, group.Count));
+        (group.Submitter as ISubmitter)?.OnRejected(group.First, group.Count, reason);
     }
 
     private NodeThreads CreateThreads()
@@ -446,6 +480,15 @@ internal sealed class SimulatedNode : IOperationTarget
         };
         Runtime.Add(threads);
         return threads;
+    }
+
+    private sealed class OwnStop(SimulatedNode node, int start) : IKernelEvent
+    {
+        public void Fire(long argument)
+        {
+            if (node._starts == start)
+                node.Crash();
+        }
     }
 
     private sealed class DiskFailure(SimulatedNode node) : IKernelEvent

@@ -1,8 +1,10 @@
 using Akka.Actor;
 using Aurigraph.Checkers;
 using Aurigraph.Experiment;
+using Aurigraph.Experiment.Faults;
 using Aurigraph.Simulation.Actors;
 using Aurigraph.Simulation.Faults;
+using Aurigraph.Simulation.Files;
 using Aurigraph.Simulation.Load;
 using Aurigraph.Simulation.Network;
 using Aurigraph.Simulation.Peers;
@@ -31,6 +33,7 @@ internal sealed class SimulatedWorld : IDisposable
     public SimulatedWorld(ExperimentDefinition experiment, Trace trace, IEventLog? log = null)
     {
         Experiment = experiment;
+        Dictionary<NodeId, MemoryFolder> foreignDisks = ForeignNode.DisksFor(experiment);
         Kernel = new Kernel();
         Trace = trace;
         Window = new RunWindow(VirtualTime.Zero + experiment.Warmup, VirtualTime.Zero + experiment.LoadTime);
@@ -64,7 +67,7 @@ internal sealed class SimulatedWorld : IDisposable
         if (experiment.Costs.Node.IsStated && Hosts.FirstOrDefault(h => h.Definition.Id == experiment.Workload.ClientHost) is { } shared)
             _driver = new SimulatedDriver(Kernel, shared.Cores, experiment.Costs, traffic is null ? 1 : shared.Definition.Cores);
         if (experiment.Simulation.Detail == SimulationDetail.Full)
-            Full = new FullDetail(this, ((ExtendedActorSystem)_actors.System).Provider);
+            Full = new FullDetail(this, ((ExtendedActorSystem)_actors.System).Provider, foreignDisks);
         Containers = BuildContainers();
         Nodes = _byId.Values();
         Usage = new UsageRecorder(this);
@@ -76,6 +79,7 @@ internal sealed class SimulatedWorld : IDisposable
         Kernel.Polled = experiment.MustRecover ? new EventBudget(this).Check : null;
         Conservation = new ConservationChecks(this);
         Faults = new FaultDriver(Kernel, this);
+        Closing = experiment.Simulation.Closing ? new Closing(this) : null;
         Recorder.NodeStopped += OnNodeFailed;
         StartNodes();
         if (experiment.ModelsProcessMemory)
@@ -141,6 +145,9 @@ internal sealed class SimulatedWorld : IDisposable
     /// <summary>Injects the scheduled faults.</summary>
     public FaultDriver Faults { get; }
 
+    /// <summary>Ends the run with <c>simulation.closing</c>; null without that.</summary>
+    public Closing? Closing { get; }
+
     /// <summary>The gateways that the scenario places.</summary>
     public SimulatedGateways Gateways { get; }
 
@@ -156,11 +163,14 @@ internal sealed class SimulatedWorld : IDisposable
     /// <summary>Whether nothing is in flight, all running nodes that follow the log have applied all committed entries, and nothing
     /// is <see cref="Unfinished"/>.</summary>
     public bool IsQuiet =>
-        Recorder.Transactions.InFlight == 0 && Load.Held == 0 && Operations is null or { IsQuiet: true }
+        Recorder.Transactions.InFlight == 0 && (Closing is null ? Load.Held : Sendable) == 0 && Operations is null or { IsQuiet: true }
         && _queries is null or { IsOver: true } && !Lagging.Any() && !Unfinished.Any();
 
-    /// <summary>What else a run in full detail must finish in order to recover, as clauses.</summary>
-    public IEnumerable<string> Unfinished => Full is not null && Experiment.MustRecover ? Full.Backlog : [];
+    /// <summary>The transactions that clients hold, although a node could take them.</summary>
+    public long Sendable => Full is { TakesLoad: false } ? 0 : Load.CountSendable();
+
+    /// <summary>What else a run must finish in order to recover, as clauses.</summary>
+    public IEnumerable<string> Unfinished => (Closing?.Backlog ?? []).Concat(Full is not null && Experiment.MustRecover ? Full.Backlog : []);
 
     /// <summary>The running nodes that follow the log and have not applied all committed entries.</summary>
     public IEnumerable<SimulatedNode> Lagging => Nodes.Where(n => n.IsUp && n.Follows
@@ -194,7 +204,7 @@ internal sealed class SimulatedWorld : IDisposable
             Full = Full,
             Lanes = Full is not null || GatewayChecks.AreRun(Experiment) ? new LaneKeeper(Network) : null,
         };
-        var settings = new NodeSettingsBuilder(Experiment);
+        var settings = new NodeSettingsBuilder(Experiment, Experiment.Simulation.Constants);
         var containers = new List<SimulatedContainer>();
         var hosts = Hosts.ToDictionary(h => h.Definition.Id, StringComparer.Ordinal);
         double quotas = Experiment.Deployment.Containers.Count(c => c is { Host: null, HasQuota: true });
@@ -220,8 +230,11 @@ internal sealed class SimulatedWorld : IDisposable
     {
         foreach (SimulatedContainer container in Containers)
             container.Start();
-        NodeId[] joining = [.. Experiment.Joining];
-        foreach (SimulatedNode node in Nodes.Where(n => !n.Container.LacksMemory && !joining.Contains(n.Id)))
+        // In a network that is being founded, a crash at the very beginning means that a node has never run.
+        IEnumerable<CrashFault> early = Experiment.Faults.OfType<CrashFault>()
+            .Where(crash => Experiment.Simulation.Founding && crash is { At.Nanoseconds: 0, RestartAfter: null });
+        NodeId[] late = [.. Experiment.Joining, .. early.SelectMany(crash => Experiment.Deployment.NodesOf(crash.Target))];
+        foreach (SimulatedNode node in Nodes.Where(n => !n.Container.LacksMemory && !late.Contains(n.Id)))
             node.Start();
     }
 

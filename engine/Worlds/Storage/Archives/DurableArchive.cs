@@ -4,6 +4,7 @@ using Aurigraph.Node.Ports;
 using Aurigraph.Ordering.Batches;
 using Aurigraph.Storage.Logs;
 using Aurigraph.Storage.Segments;
+using Aurigraph.Units;
 
 namespace Aurigraph.Storage.Archives;
 
@@ -92,9 +93,10 @@ internal sealed class DurableArchive : IArchive, IDisposable
         ArchiveLog streamed = _logs[ArchiveFolders.Streamed];
         // The last entry stays: a node that restarts knows its history by it.
         long kept = Math.Min(neededFrom, Extent.LastIndex);
+        int atOnce = Folder.Machine.Constants.Of(NodeConstant.ExpiredSegments, ExpiredAtOnceMax);
         (long Segment, ArchiveStart? Start)[] due =
         [
-            .. streamed.SegmentsOf(retention).Take(ExpiredAtOnceMax).Select(segment => (segment, Start: streamed.StartAfter(segment)))
+            .. streamed.SegmentsOf(retention).Take(atOnce).Select(segment => (segment, Start: streamed.StartAfter(segment)))
                 .TakeWhile(old => old.Start is null || old.Start.Index < kept),
         ];
         if (due.Length == 0)

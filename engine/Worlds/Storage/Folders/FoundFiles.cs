@@ -1,5 +1,6 @@
 using Aurigraph.Storage.Archives;
 using Aurigraph.Storage.Segments;
+using Aurigraph.Units;
 
 namespace Aurigraph.Storage.Folders;
 
@@ -38,7 +39,8 @@ internal static class FoundFiles
 
     private static void SyncAll(StorePath folder)
     {
-        if (folder.Names().Skip(SingleSyncsMax).Any() && folder.Machine.Files.TrySyncAll(folder))
+        int singleSyncsMax = folder.Machine.Constants.Of(NodeConstant.SingleSyncs, SingleSyncsMax);
+        if (folder.Names().Skip(singleSyncsMax).Any() && folder.Machine.Files.TrySyncAll(folder))
             return;
         foreach (StorePath file in folder.Children(name => folder.Child(name).IsFile))
             Durable.SyncIfPresent(file);

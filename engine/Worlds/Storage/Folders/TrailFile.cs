@@ -18,7 +18,7 @@ internal static class TrailFile
         StorePath path = folder.Child(Name);
         try
         {
-            return LedgerTrail.Read(path.IsFile ? ReadOrGiveUp(path) : []);
+            return LedgerTrail.Read(path.IsFile ? ReadOrGiveUp(path) : [], folder.Machine.Constants);
         }
         catch (Exception failure) when (failure is IOException or UnauthorizedAccessException)
         {

@@ -1,6 +1,7 @@
 using Aurigraph.Experiment;
 using Aurigraph.Storage.Faults;
 using Aurigraph.Storage.States;
+using Aurigraph.Units;
 
 namespace Aurigraph.Storage.Machines;
 
@@ -13,6 +14,9 @@ public interface IStoreMachine
 
     /// <summary>A monotonic clock, in nanoseconds. It only serves measurements.</summary>
     long Nanoseconds { get; }
+
+    /// <summary>The constants that are lower on this machine than usual. Only a simulated one has any.</summary>
+    NodeConstants Constants => NodeConstants.Usual;
 
     /// <summary>Draws a number that no other machine is likely to draw.</summary>
     long DrawNumber();

@@ -1,3 +1,5 @@
+using Aurigraph.Units;
+
 namespace Aurigraph.Storage.Segments;
 
 /// <summary>Sequences of writes and syncs that make files and folders durable.</summary>
@@ -24,21 +26,22 @@ internal static class Durable
             // The system reports the failure only once, and then takes the pages for written. The next sync must try them again.
             path.Machine.Reached(RarePaths.StartSyncFailed);
             using IFile writable = path.Open(FileUse.Change);
-            WriteAgain(writable, 0, writable.Length);
+            WriteAgain(writable, 0, writable.Length, path.Machine.Constants);
             throw;
         }
     }
 
     /// <summary>Writes the bytes of a file from one offset up to another again, so that the next sync includes them.</summary>
     /// <exception cref="IOException">A read or a write failed.</exception>
-    public static void WriteAgain(IFile file, long from, long until)
+    public static void WriteAgain(IFile file, long from, long until, NodeConstants constants)
     {
+        int pieceBytes = constants.Of(NodeConstant.RewriteBytes, PieceBytes);
         long at = from - (from % PageBytes);
-        byte[] buffer = new byte[Math.Min(PieceBytes, until - at)];
+        byte[] buffer = new byte[Math.Min(pieceBytes, until - at)];
         while (at < until)
         {
-            long piece = at - (at % PieceBytes);
-            Span<byte> bytes = buffer.AsSpan(0, (int)(Math.Min(piece + PieceBytes, until) - at));
+            long piece = at - (at % pieceBytes);
+            Span<byte> bytes = buffer.AsSpan(0, (int)(Math.Min(piece + pieceBytes, until) - at));
             for (int done = 0, read; done < bytes.Length; done += read)
             {
                 read = file.Read(bytes[done..], at + done);
@@ -46,7 +49,7 @@ internal static class Durable
                     throw new EndOfStreamException($"The file ends at {at + done}, not at {until}.");
             }
             // A page whose write has failed may also be wrong about its block on the disk. A new page looks that up again.
-            file.Uncache(piece, PieceBytes);
+            file.Uncache(piece, pieceBytes);
             file.Write(bytes, at);
             at += bytes.Length;
         }

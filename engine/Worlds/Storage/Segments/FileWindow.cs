@@ -4,9 +4,9 @@ using Aurigraph.Units;
 namespace Aurigraph.Storage.Segments;
 
 /// <summary>Reads a file from front to back through one buffer.</summary>
-internal sealed class FileWindow(IFile file)
+internal sealed class FileWindow(IFile file, NodeConstants constants)
 {
-    private readonly byte[] _buffer = new byte[Math.Clamp(file.Length, 1, 1 << 20)];
+    private readonly byte[] _buffer = new byte[Math.Clamp(file.Length, 1, constants.Of(NodeConstant.ScanBufferBytes, 1 << 20))];
     private long _start;
     private int _length;
 

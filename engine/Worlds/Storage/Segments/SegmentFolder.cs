@@ -59,7 +59,7 @@ internal sealed record SegmentFolder(SegmentNumbers Numbers, long LastEnd, long 
         long? end = numbers.Contains(number + 1) ? RequireHeader(folder, number + 1).PreviousEnd : null;
         StorePath path = Segment.PathOf(folder, number);
         using IFile file = path.Open(FileUse.Scan);
-        var scan = new SegmentScan(path, number, new FileWindow(file));
+        var scan = new SegmentScan(path, number, new FileWindow(file, path.Machine.Constants));
         if (end is { } known)
         {
             scan.ReadTo(known, visitor);
@@ -115,7 +115,7 @@ internal sealed record SegmentFolder(SegmentNumbers Numbers, long LastEnd, long 
         if (present.First == present.Last && present.Last != 1)
             throw new CorruptStoreException(path, 0, "the header of the only segment is damaged");
         using IFile file = path.Open(FileUse.Scan);
-        return new SegmentScan(path, present.Last, new FileWindow(file)).AcknowledgedBehind(0) is { } proof
+        return new SegmentScan(path, present.Last, new FileWindow(file, path.Machine.Constants)).AcknowledgedBehind(0) is { } proof
             ? throw new CorruptStoreException(
                 path, 0, $"the header of the segment is damaged, but an acknowledged record follows at {proof}")
             : path;

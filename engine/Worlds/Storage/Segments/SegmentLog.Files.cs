@@ -70,14 +70,15 @@ internal sealed partial class SegmentLog
     private void Seal(Segment segment, long provenEnd, long end)
     {
         if (_settings.IsSynced)
-            Durable.WriteAgain(segment.File, provenEnd, end);
+            Durable.WriteAgain(segment.File, provenEnd, end, _folder.Machine.Constants);
         segment.File.Length = end;
         if (!_settings.IsSynced)
             return;
         SyncFile(segment);
         // The system may have dropped such pages between the two readings.
+        var window = new FileWindow(segment.File, _folder.Machine.Constants);
         if (SegmentFolder.HeaderOf(segment.File, segment.Path, segment.Number) is null
-            || !new SegmentScan(segment.Path, segment.Number, new FileWindow(segment.File)).IsWhole(provenEnd, end))
+            || !new SegmentScan(segment.Path, segment.Number, window).IsWhole(provenEnd, end))
             throw new IOException($"The last write to '{segment.Path}', which was never acknowledged, was lost during the start.");
     }
 

@@ -23,6 +23,7 @@ internal sealed partial class SegmentLog : IDisposable
     private readonly Lock _lock = new();
     private readonly Dictionary<long, Segment> _open = [];
     private readonly StagedBytes _staged;
+    private readonly int _blockSize;
     private SegmentNumbers _numbers;
     private Segment _last;
 
@@ -33,8 +34,15 @@ internal sealed partial class SegmentLog : IDisposable
 
     private SegmentLog(StorePath folder, SegmentLogSettings settings, StorageCounters counters, SegmentNumbers numbers)
     {
-        (_folder, _settings, _counters, _numbers, _last) = (folder, settings, counters, numbers, null!);
-        _staged = new StagedBytes(settings.SegmentBytes);
+        NodeConstants constants = folder.Machine.Constants;
+        (_folder, _counters, _numbers, _last) = (folder, counters, numbers, null!);
+        _settings = settings with
+        {
+            SpareFiles = constants.Of(NodeConstant.SpareSegments, settings.SpareFiles),
+            CachedSegments = constants.Of(NodeConstant.CachedSegments, settings.CachedSegments),
+        };
+        _staged = new StagedBytes(constants.Of(NodeConstant.LogBufferBytes, settings.SegmentBytes));
+        _blockSize = constants.Of(NodeConstant.LogBlockBytes, BlockSize);
     }
 
     /// <summary>The numbers of all segments.</summary>
@@ -167,7 +175,7 @@ internal sealed partial class SegmentLog : IDisposable
         if (_stagedTo == _writtenTo)
             return;
         // Fill the last block. In a reused file, the system would otherwise read the rest of that block from the disk first.
-        long end = (_stagedTo + RecordHeader.Size + BlockSize - 1) / BlockSize * BlockSize;
+        long end = (_stagedTo + RecordHeader.Size + _blockSize - 1) / _blockSize * _blockSize;
         int room = (int)(Math.Min(end, _last.Capacity) - _stagedTo);
         if (room > 0)
             _staged.Add(Zeros.AsMemory(0, room));

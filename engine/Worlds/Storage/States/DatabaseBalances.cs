@@ -44,7 +44,7 @@ internal sealed class DatabaseBalances : IBalanceStore, IDisposable
         (_folder, _database, _writer, _counters) = (folder, database, writer, counters);
         _row = new byte[Math.Max(AccountRow.MinSize, settings.RowSize)];
         _mark = BalanceLayout.Rows(database, folder, _accounts, _row.Length, settings.RowsAtStart);
-        _staged = new StagedBalances(database, _accounts, _row.Length, settings.RowsAtStart);
+        _staged = new StagedBalances(database, _accounts, _row.Length, settings.RowsAtStart, folder.Machine.Constants);
         _readers = [.. Enumerable.Range(1, settings.ReadThreads)
             .Select(_ => folder.Machine.NewReader(StoreThread.AccountReader, folder, failed, settings.Disk))];
         _imageReader = folder.Machine.NewReader(StoreThread.ImageReader, folder, failed, settings.Disk);

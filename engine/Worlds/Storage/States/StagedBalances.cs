@@ -10,10 +10,12 @@ namespace Aurigraph.Storage.States;
 /// <param name="accounts">The accounts of the network.</param>
 /// <param name="rowSize">Size of a row, bytes.</param>
 /// <param name="rowsAtStart">How many accounts, the first by number, have a row whatever their balance is.</param>
-internal sealed class StagedBalances(IKeyValueDatabase database, AccountSettings accounts, int rowSize, long rowsAtStart = 0)
+/// <param name="constants">Those that a simulation has lowered; null for none.</param>
+internal sealed class StagedBalances(
+    IKeyValueDatabase database, AccountSettings accounts, int rowSize, long rowsAtStart = 0, NodeConstants? constants = null)
 {
     private readonly byte[] _cut = new byte[sizeof(long)];
-    private readonly RowWriter _rows = new(database, rowSize);
+    private readonly RowWriter _rows = new(database, rowSize, constants);
     private byte _generation;
     private long _received;
     private long _written;

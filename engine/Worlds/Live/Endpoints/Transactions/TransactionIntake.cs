@@ -12,6 +12,7 @@ using Aurigraph.Node.Ledger;
 using Aurigraph.Node.Ports;
 using Aurigraph.Node.Transactions;
 using Aurigraph.Units;
+using Aurigraph.Worlds.Intake;
 using Microsoft.AspNetCore.Http;
 
 namespace Aurigraph.Live.Endpoints.Transactions;

@@ -1,7 +1,7 @@
 using System.Security.Cryptography;
 using System.Text.Json;
 using Aurigraph.Live.Endpoints.Replies;
-using Aurigraph.Live.Intake;
+using Aurigraph.Worlds.Intake;
 
 namespace Aurigraph.Live.Endpoints.Transactions;
 

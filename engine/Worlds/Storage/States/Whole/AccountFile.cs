@@ -9,22 +9,23 @@ namespace Aurigraph.Storage.States.Whole;
 /// covers the numbers of the file and of the block. It stays readable after it was deleted. Not thread-safe.</summary>
 internal sealed class AccountFile : IDisposable
 {
-    /// <summary>Bytes of accounts in a block; the last one may have fewer.</summary>
+    /// <summary>Bytes of accounts in a usual block; the last one may have fewer.</summary>
     public const int BlockBytes = FrozenAccounts.PartWords * sizeof(long);
-
-    /// <summary>Bytes of a full block with its checksum.</summary>
-    public const int StoredBlockBytes = BlockBytes + sizeof(uint);
 
     private readonly WholeMark _mark;
     private readonly StorePath _path;
     private readonly IFile _file;
-    private readonly byte[] _block = new byte[StoredBlockBytes];
+    private readonly int _blockBytes;
+
+    // A block with its checksum.
+    private readonly byte[] _block;
 
     /// <summary>Opens the file that a mark names.</summary>
     /// <exception cref="CorruptStoreException">The file is missing.</exception>
     public AccountFile(StorePath folder, WholeMark mark)
     {
-        (_mark, _path) = (mark, mark.PathIn(folder));
+        (_mark, _path, _blockBytes) = (mark, mark.PathIn(folder), BlockBytesIn(folder));
+        _block = new byte[_blockBytes + sizeof(uint)];
         if (!_path.IsFile)
             throw new CorruptStoreException(_path, 0, "the state store is damaged: the file with its accounts is missing");
         _file = _path.Open(FileUse.Read);
@@ -32,6 +33,10 @@ internal sealed class AccountFile : IDisposable
 
     /// <summary>Bytes of accounts in the file.</summary>
     public long Length => _mark.Accounts.Words * sizeof(long);
+
+    /// <summary>Bytes of accounts in a block of the files in a folder.</summary>
+    public static int BlockBytesIn(StorePath folder) =>
+        folder.Machine.Constants.Of(NodeConstant.AccountBlockWords, FrozenAccounts.PartWords) * sizeof(long);
 
     /// <summary>The checksum of a block.</summary>
     public static uint ChecksumOf(WholeMark mark, long block, ReadOnlySpan<byte> content) =>
@@ -42,8 +47,8 @@ internal sealed class AccountFile : IDisposable
     /// <exception cref="CorruptStoreException">A block is damaged.</exception>
     public void Visit(Action<long, ReadOnlySpan<long>> visit)
     {
-        for (long block = 0; block * BlockBytes < Length; block++)
-            visit(block * FrozenAccounts.PartWords, MemoryMarshal.Cast<byte, long>(Block(block)));
+        for (long block = 0; block * _blockBytes < Length; block++)
+            visit(block * _blockBytes / sizeof(long), MemoryMarshal.Cast<byte, long>(Block(block)));
         _file.Uncache();
     }
 
@@ -53,7 +58,7 @@ internal sealed class AccountFile : IDisposable
     {
         for (int done = 0; done < part.Length;)
         {
-            ReadOnlySpan<byte> rest = Block((offset + done) / BlockBytes)[(int)((offset + done) % BlockBytes)..];
+            ReadOnlySpan<byte> rest = Block((offset + done) / _blockBytes)[(int)((offset + done) % _blockBytes)..];
             int length = Math.Min(rest.Length, part.Length - done);
             rest[..length].CopyTo(part[done..]);
             done += length;
@@ -65,8 +70,8 @@ internal sealed class AccountFile : IDisposable
 
     private ReadOnlySpan<byte> Block(long block)
     {
-        int length = (int)Math.Min(BlockBytes, Length - (block * BlockBytes));
-        long at = block * StoredBlockBytes;
+        int length = (int)Math.Min(_blockBytes, Length - (block * _blockBytes));
+        long at = block * _block.Length;
         Span<byte> stored = _block.AsSpan(0, length + sizeof(uint));
         for (int done = 0, read; done < stored.Length; done += read)
         {

@@ -1,5 +1,6 @@
 using System.Buffers.Binary;
 using Aurigraph.Experiment;
+using Aurigraph.Units;
 
 namespace Aurigraph.Storage.States.Whole;
 
@@ -11,8 +12,8 @@ internal sealed class AccountFileWriter(StorePath folder, WholeMark mark, StateS
     private const int BlocksPerPiece = WholeCheckpoint.PieceBytes / AccountFile.BlockBytes;
 
     private readonly IFile _file = mark.PathIn(folder).Open(FileUse.Replace);
-    private readonly byte[] _piece = GC.AllocateUninitializedArray<byte>(
-        (int)Math.Min(BlocksPerPiece, (mark.Accounts.Words * sizeof(long) / AccountFile.BlockBytes) + 1) * AccountFile.StoredBlockBytes);
+    private readonly int _blockBytes = AccountFile.BlockBytesIn(folder);
+    private readonly byte[] _piece = NewPiece(folder, mark);
 
     private int _filled;
     private long _written;
@@ -32,13 +33,13 @@ internal sealed class AccountFileWriter(StorePath folder, WholeMark mark, StateS
     {
         while (!bytes.IsEmpty)
         {
-            long block = Length / AccountFile.BlockBytes;
-            int inBlock = (int)(Length % AccountFile.BlockBytes);
-            int taken = Math.Min(bytes.Length, AccountFile.BlockBytes - inBlock);
+            long block = Length / _blockBytes;
+            int inBlock = (int)(Length % _blockBytes);
+            int taken = Math.Min(bytes.Length, _blockBytes - inBlock);
             bytes[..taken].CopyTo(_piece.AsSpan(_filled));
             bytes = bytes[taken..];
             (_filled, Length, inBlock) = (_filled + taken, Length + taken, inBlock + taken);
-            if (inBlock < AccountFile.BlockBytes && !IsComplete)
+            if (inBlock < _blockBytes && !IsComplete)
                 return;
             BinaryPrimitives.WriteUInt32LittleEndian(
                 _piece.AsSpan(_filled), AccountFile.ChecksumOf(mark, block, _piece.AsSpan(_filled - inBlock, inBlock)));
@@ -50,6 +51,14 @@ internal sealed class AccountFileWriter(StorePath folder, WholeMark mark, StateS
 
     /// <inheritdoc/>
     public void Dispose() => _file.Dispose();
+
+    private static byte[] NewPiece(StorePath folder, WholeMark mark)
+    {
+        int blockBytes = AccountFile.BlockBytesIn(folder);
+        long blocksOfFile = (mark.Accounts.Words * sizeof(long) / blockBytes) + 1;
+        int blocks = (int)Math.Min(folder.Machine.Constants.Of(NodeConstant.AccountBlocksPerSync, BlocksPerPiece), blocksOfFile);
+        return GC.AllocateUninitializedArray<byte>(blocks * (blockBytes + sizeof(uint)));
+    }
 
     private void WritePiece()
     {

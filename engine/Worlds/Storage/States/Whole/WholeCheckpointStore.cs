@@ -77,7 +77,7 @@ internal sealed class WholeCheckpointStore : IWholeCheckpoints, IDisposable
     public void Write(LedgerState state, FrozenAccounts accounts)
     {
         using AccountFileWriter file = NewFile();
-        long[] buffer = new long[FrozenAccounts.PartWords];
+        long[] buffer = new long[AccountFile.BlockBytesIn(_folder) / sizeof(long)];
         while (!file.IsComplete)
             file.Append(MemoryMarshal.AsBytes(accounts.Read(buffer)));
         SwitchTo(file.Mark, state);

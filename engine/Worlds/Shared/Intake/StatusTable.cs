@@ -1,18 +1,19 @@
-using System.Collections.Concurrent;
 using System.Globalization;
 using Aurigraph.Experiment;
-using Aurigraph.Live.Nodes;
-using Aurigraph.Live.Statuses;
 
-namespace Aurigraph.Live.Intake;
+namespace Aurigraph.Worlds.Intake;
 
-/// <summary>The statuses of transactions that arrived alone. Readers take no lock.</summary>
+/// <summary>The statuses of transactions that arrived alone. Any thread may look one up, or add one.</summary>
 /// <param name="least">So many are kept however old they are.</param>
 /// <param name="most">Up to so many, each is kept until <see cref="ProcessBudget.StatusRetention"/> after it has settled.</param>
 /// <param name="time">Clock for the times in a status.</param>
 internal sealed class StatusTable(int least, long most, TimeProvider time)
 {
-    private readonly ConcurrentDictionary<UInt128, TrackedTransaction> _byKey = new();
+    /// <summary>Each share of the keys has a lock of its own, so that requests seldom wait for each other.</summary>
+    private const int Shares = 32;
+
+    private readonly Dictionary<UInt128, TrackedTransaction>[] _shares =
+        [.. Enumerable.Range(0, Shares).Select(_ => new Dictionary<UInt128, TrackedTransaction>())];
 
     // Only one thread at a time uses these.
     private readonly Queue<GatheredGroup> _groups = new();
@@ -20,7 +21,7 @@ internal sealed class StatusTable(int least, long most, TimeProvider time)
     private long _bytes;
 
     /// <summary>Is told of each change of a status; null if statuses are not shared.</summary>
-    public SharedStatuses? Shared { get; init; }
+    public Action<IStatusSource>? Changed { get; init; }
 
     /// <summary>Whether statuses say what the ledger found for the nonce.</summary>
     public bool OrdersNonces { get; init; }
@@ -33,18 +34,35 @@ internal sealed class StatusTable(int least, long most, TimeProvider time)
 
     /// <summary>Returns the status for an ID of 32 hex digits; null if it is unknown, or no longer remembered.</summary>
     public TransactionStatus? Find(string id) =>
-        _byKey.GetValueOrDefault(UInt128.Parse(id, NumberStyles.AllowHexSpecifier, CultureInfo.InvariantCulture))?.Status;
+        Find(UInt128.Parse(id, NumberStyles.AllowHexSpecifier, CultureInfo.InvariantCulture))?.Status;
 
     /// <summary>Returns the transaction with a key, unless it was rejected and so may come again.</summary>
-    public TrackedTransaction? UnderWay(UInt128 key) => _byKey.GetValueOrDefault(key) is { IsRejected: false } known ? known : null;
+    public TrackedTransaction? UnderWay(UInt128 key) => Find(key) is { IsRejected: false } known ? known : null;
 
     /// <summary>Adds a transaction, unless the same one is under way. Of several threads, one succeeds.</summary>
-    public bool TryAdd(TrackedTransaction arrived) =>
-        _byKey.AddOrUpdate(arrived.Key, static (_, fresh) => fresh, static (_, known, fresh) => known.IsRejected ? fresh : known, arrived)
-        == arrived;
+    public bool TryAdd(TrackedTransaction arrived)
+    {
+        Dictionary<UInt128, TrackedTransaction> share = ShareOf(arrived.Key);
+        lock (share)
+        {
+            if (share.GetValueOrDefault(arrived.Key) is { IsRejected: false })
+                return false;
+            share[arrived.Key] = arrived;
+            return true;
+        }
+    }
 
     /// <summary>Returns all remembered transactions.</summary>
-    public IReadOnlyList<IStatusSource> Remembered() => [.. _byKey.Select(pair => pair.Value)];
+    public IReadOnlyList<IStatusSource> Remembered()
+    {
+        List<IStatusSource> remembered = [];
+        foreach (Dictionary<UInt128, TrackedTransaction> share in _shares)
+        {
+            lock (share)
+                remembered.AddRange(share.Values);
+        }
+        return remembered;
+    }
 
     /// <summary>Notes the newest group. Not at the same time as another call of this or of <see cref="ForgetExpired"/>.</summary>
     public void Keep(GatheredGroup group)
@@ -64,9 +82,29 @@ internal sealed class StatusTable(int least, long most, TimeProvider time)
                 return true;
             (_count, _bytes) = (_count - _groups.Dequeue().Members.Length, _bytes - oldest.Bytes);
             foreach (TrackedTransaction member in oldest.Members)
-                _byKey.TryRemove(KeyValuePair.Create(member.Key, member));
+                Forget(member);
         }
         return false;
+    }
+
+    private Dictionary<UInt128, TrackedTransaction> ShareOf(UInt128 key) => _shares[(ulong)key % Shares];
+
+    private TrackedTransaction? Find(UInt128 key)
+    {
+        Dictionary<UInt128, TrackedTransaction> share = ShareOf(key);
+        lock (share)
+            return share.GetValueOrDefault(key);
+    }
+
+    /// <summary>A rejected transaction may have come again, and then the newer one stays.</summary>
+    private void Forget(TrackedTransaction member)
+    {
+        Dictionary<UInt128, TrackedTransaction> share = ShareOf(member.Key);
+        lock (share)
+        {
+            if (share.GetValueOrDefault(member.Key) == member)
+                share.Remove(member.Key);
+        }
     }
 
     private long Weight(long count, long bytes) => Math.Max(count, bytes / MeanBytes);

@@ -1,6 +1,6 @@
 using Aurigraph.Experiment;
 
-namespace Aurigraph.Live.Intake;
+namespace Aurigraph.Worlds.Intake;
 
 /// <summary>Counts the memory of a node's gRPC calls: their buffers, and the results that wait for their clients. They borrow it from
 /// the room of open transactions. Thread-safe.</summary>

@@ -1,6 +1,6 @@
 using Aurigraph.Node.Ledger;
 
-namespace Aurigraph.Live.Intake;
+namespace Aurigraph.Worlds.Intake;
 
 /// <summary>The words for results in statuses. Outcomes are named as in the export. What is not known has no word.</summary>
 internal static class OutcomeWords

@@ -1,6 +1,4 @@
-using Aurigraph.Live.Nodes;
-
-namespace Aurigraph.Live.Statuses;
+namespace Aurigraph.Worlds.Intake;
 
 /// <summary>A transaction that this node remembers. Thread-safe.</summary>
 internal interface IStatusSource

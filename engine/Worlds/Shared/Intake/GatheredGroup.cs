@@ -6,7 +6,7 @@ using Aurigraph.Node.Ports;
 using Aurigraph.Node.Transactions;
 using Aurigraph.Units;
 
-namespace Aurigraph.Live.Intake;
+namespace Aurigraph.Worlds.Intake;
 
 /// <summary>Transactions that arrived alone and reach the node together. They share one array, and are forgotten together.</summary>
 internal sealed class GatheredGroup : IOutcomeReader
@@ -90,6 +90,6 @@ internal sealed class GatheredGroup : IOutcomeReader
     private void Share(int first, int count)
     {
         foreach (TrackedTransaction member in Members.AsSpan(first, count))
-            Table.Shared?.Share(member);
+            Table.Changed?.Invoke(member);
     }
 }

@@ -1,10 +1,8 @@
 using System.Globalization;
-using Aurigraph.Live.Nodes;
-using Aurigraph.Live.Statuses;
 using Aurigraph.Node.Ledger;
 using Aurigraph.Units;
 
-namespace Aurigraph.Live.Intake;
+namespace Aurigraph.Worlds.Intake;
 
 /// <summary>A transaction that arrived alone, with its status. The node's loop changes it, and any thread reads it.</summary>
 /// <param name="key">The first 128 bits of its SHA-256.</param>

@@ -1,4 +1,3 @@
-using Aurigraph.Live.Time;
 using Aurigraph.Node.Batches;
 using Aurigraph.Node.Events;
 using Aurigraph.Node.Intake;
@@ -6,7 +5,7 @@ using Aurigraph.Node.Ports;
 using Aurigraph.Units;
 using Aurigraph.Worlds.Load;
 
-namespace Aurigraph.Live.Intake;
+namespace Aurigraph.Worlds.Intake;
 
 /// <summary>The way into a node that the transactions of all protocols share. It keeps their order of arrival.
 /// Thread-safe.</summary>
@@ -14,7 +13,8 @@ namespace Aurigraph.Live.Intake;
 /// <param name="gate">Limits its open transactions.</param>
 /// <param name="submit">Passes transactions to its actors.</param>
 /// <param name="isServing">Whether its ledger is known to be that of the network.</param>
-public sealed class NodeEntrance(NodeId node, AdmissionGate gate, Action<TransactionGroup> submit, Func<bool> isServing)
+/// <param name="clock">The node's clock.</param>
+public sealed class NodeEntrance(NodeId node, AdmissionGate gate, Action<TransactionGroup> submit, Func<bool> isServing, IClock clock)
 {
     /// <summary>The memory of the calls that bring transactions.</summary>
     public CallMemory Calls { get; init; } = CallMemory.Unlimited();
@@ -29,7 +29,8 @@ public sealed class NodeEntrance(NodeId node, AdmissionGate gate, Action<Transac
     /// <summary>Holds the single transactions that have arrived and wait for others; null if there can be none.</summary>
     internal ArrivalOrder<TrackedTransaction>? Order { get; set; }
 
-    private static VirtualTime Now => MonotonicClock.Instance.Now;
+    /// <summary>The time by the node's clock.</summary>
+    internal VirtualTime Now => clock.Now;
 
     /// <summary>Takes room for as many of some transactions as fit, and rejects nothing. A node that does not serve has none.</summary>
     /// <returns>How many fit, from 0 to <paramref name="count"/>.</returns>

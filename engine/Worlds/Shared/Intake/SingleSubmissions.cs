@@ -2,14 +2,12 @@ using System.Buffers.Binary;
 using System.Security.Cryptography;
 using Akka.Dispatch;
 using Aurigraph.Experiment;
-using Aurigraph.Live.Nodes;
-using Aurigraph.Live.Time;
 using Aurigraph.Node.Batches;
 using Aurigraph.Node.Intake;
 using Aurigraph.Node.Ports;
 using Aurigraph.Units;
 
-namespace Aurigraph.Live.Intake;
+namespace Aurigraph.Worlds.Intake;
 
 /// <summary>Admits transactions that arrive one by one. The thread of the request checks the signature. The node's loop takes all that
 /// have arrived, at most once per <see cref="Granularity.SubmissionPause"/>, so its work hardly grows with the rate. Thread-safe.</summary>
@@ -77,7 +75,7 @@ internal sealed class SingleSubmissions : IRunnable
         }
 
         Duration pause = count < Granularity.SubmissionMax ? Granularity.SubmissionPause : Duration.Zero;
-        _runOnLoop(MonotonicClock.Instance.Now + pause, this);
+        _runOnLoop(_entrance.Now + pause, this);
     }
 
     void IThreadPoolWorkItem.Execute() => Run();
@@ -93,14 +91,14 @@ internal sealed class SingleSubmissions : IRunnable
     private void Enqueue(TrackedTransaction arrived)
     {
         _arrived.Add(arrived);
-        Statuses.Shared?.Share(arrived);
+        Statuses.Changed?.Invoke(arrived);
         Schedule();
     }
 
     private void Schedule()
     {
         if (Interlocked.Exchange(ref _isScheduled, 1) == 0)
-            _runOnLoop(MonotonicClock.Instance.Now, this);
+            _runOnLoop(_entrance.Now, this);
     }
 
     /// <summary>Statuses must make room for batches also if no further single transaction arrives.</summary>
@@ -112,7 +110,7 @@ internal sealed class SingleSubmissions : IRunnable
                 return;
         }
         _isSweepDue = true;
-        _runOnLoop(MonotonicClock.Instance.Now + ProcessBudget.StatusRetention, new ActionRunnable(() =>
+        _runOnLoop(_entrance.Now + ProcessBudget.StatusRetention, new ActionRunnable(() =>
         {
             _isSweepDue = false;
             Sweep();

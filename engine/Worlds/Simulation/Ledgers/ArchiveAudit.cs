@@ -1,0 +1,119 @@
+using Aurigraph.Node.Archives;
+using Aurigraph.Node.Events;
+using Aurigraph.Node.Ports;
+using Aurigraph.Ordering.Batches;
+using Aurigraph.Simulation.World;
+using Aurigraph.Storage.Archives;
+using Aurigraph.Units;
+
+namespace Aurigraph.Simulation.Ledgers;
+
+/// <summary>Checks the archive of one node over all its starts. That the node names a gap does not excuse it: each missing batch must have
+/// been skipped by a snapshot, or have been in a file that was lost.</summary>
+/// <param name="node">The node.</param>
+/// <param name="world">Has the committed entries, and takes violations.</param>
+internal sealed class ArchiveAudit(NodeId node, FullDetail world) : INodeProbe
+{
+    /// <summary>The name of the property.</summary>
+    public const string Property = "archive";
+
+    // The entries that the archive may lack, and the batches that it had when it was last closed.
+    private readonly HashSet<long> _excused = [];
+    private long[] _had = [];
+    private long _expired;
+
+    // What was taken from the archive since then.
+    private long _lostBytes;
+    private bool _hasLostStart;
+
+    private long _applied;
+    private long _lastDeletedSegment;
+
+    private IReadOnlyList<EntryFacts> Entries => world.Ledger.Entries;
+
+    /// <summary>A segment file of so many bytes is gone.</summary>
+    public void OnSegmentLost(long bytes) => _lostBytes += bytes;
+
+    /// <summary>The file that says where the archive begins is gone.</summary>
+    public void OnStartLost() => _hasLostStart = true;
+
+    /// <summary>The archive owes nothing of what it had.</summary>
+    public void Forget()
+    {
+        _excused.UnionWith(_had);
+        (_had, _hasLostStart) = ([], true);
+    }
+
+    /// <summary>The node starts after an entry, and must have what it had.</summary>
+    public void OnOpened(ArchiveFeed archive, long end, LogIndex applied)
+    {
+        (_applied, _lastDeletedSegment) = (applied.Value, 0);
+        if (archive.Expired < _expired && !_hasLostStart)
+            world.Note($"{Property}: {node} starts, and has forgotten that it deleted the entries up to {_expired}");
+        long[] lost = [.. _had.Where(index => index > archive.Expired).Except(Claimed(archive, end))];
+        if (lost.Sum(index => Entries[(int)index].Batch!.Bytes) > _lostBytes)
+            world.Note($"{Property}: {node} starts without entry {lost[0]}, which it had, and no fault explains that");
+        _excused.UnionWith(lost);
+        _excused.UnionWith(Between(0, _expired));
+        (_lostBytes, _hasLostStart) = (0, false);
+    }
+
+    /// <summary>The node crashes. Its archive is durable up to an entry.</summary>
+    public void OnClosed(ArchiveFeed archive, long end) => (_had, _expired) = ([.. Claimed(archive, end)], archive.Expired);
+
+    /// <inheritdoc/>
+    public void On(NodeEvent nodeEvent)
+    {
+        if (nodeEvent is Applied applied)
+            _applied = applied.Index.Value;
+        if (nodeEvent is not SnapshotRestored { State.Applied.Value: long index })
+            return;
+        _excused.UnionWith(Between(_applied, index));
+        _applied = index;
+    }
+
+    /// <summary>The retention deletes entries.</summary>
+    public void OnDeleted(ArchiveDeletion deletion)
+    {
+        Duration? age = world.Kernel.Now - Entries.Take((int)deletion.Last + 1).LastOrDefault(e => e.Results is not null)?.CommittedAt;
+        if (age < world.Experiment.Storage.Retention)
+            world.Note($"{Property}: {node} deletes entry {deletion.Last} after only {age}");
+        if (deletion.FirstSegment <= _lastDeletedSegment)
+            world.Note($"{Property}: {node} still has segment {deletion.FirstSegment}, which it has reported as deleted");
+        _lastDeletedSegment = deletion.LastSegment;
+    }
+
+    /// <summary>Reads the archive. It must have each batch between its start and its end, or name a gap that has a reason. Returns the
+    /// violation, if any.</summary>
+    public string? Read(ArchiveFeed archive)
+    {
+        IReadOnlyList<ArchiveGap> gaps = archive.FindGaps();
+        long next = archive.Expired + 1;
+        ArchiveReader reader = archive.ReadFrom(next);
+        while (reader.Next() is { } archived && archived.Index < Entries.Count)
+        {
+            if (Between(next - 1, archived.Index - 1).FirstOrDefault(index => IsBatch(index) && !IsIn(gaps, index)) is > 0 and long missing)
+                return $"{Property}: {node} lacks entry {missing}, and names no gap there";
+            BatchReference? batch = Entries[(int)archived.Index].Batch;
+            if (archived.Batch?.Id != batch?.Id || (batch is not null && BatchDigest.Of(reader.ReadBody()) != batch.Digest))
+                return $"{Property}: entry {archived.Index} of {node} is not the one that was committed";
+            next = archived.Index + 1;
+        }
+        IEnumerable<long> named = gaps.SelectMany(gap => Between(gap.First - 1, gap.Last));
+        return named.FirstOrDefault(index => IsBatch(index) && !_excused.Contains(index)) is > 0 and long unexplained
+            ? $"{Property}: {node} lacks entry {unexplained}, and no fault or snapshot explains that" : null;
+    }
+
+    private static bool IsIn(IReadOnlyList<ArchiveGap> gaps, long index) => gaps.Any(gap => gap.First <= index && index <= gap.Last);
+
+    private static IEnumerable<long> Between(long after, long last) =>
+        Enumerable.Range((int)after + 1, (int)Math.Max(0, last - after)).Select(index => (long)index);
+
+    private bool IsBatch(long index) => Entries.ElementAtOrDefault((int)index)?.Results is not null;
+
+    private IEnumerable<long> Claimed(ArchiveFeed archive, long end)
+    {
+        IReadOnlyList<ArchiveGap> gaps = archive.FindGaps();
+        return Between(archive.Expired, end).Where(index => IsBatch(index) && !IsIn(gaps, index));
+    }
+}

@@ -1,0 +1,70 @@
+using Aurigraph.Experiment;
+using Aurigraph.Experiment.Faults;
+using Aurigraph.Node.Agreement;
+using Aurigraph.Node.Events;
+using Aurigraph.Node.Ledger;
+using Aurigraph.Node.Ports;
+using Aurigraph.Simulation.Actors;
+using Aurigraph.Simulation.Files;
+using Aurigraph.Simulation.Storage;
+using Aurigraph.Simulation.World;
+using Aurigraph.Units;
+
+namespace Aurigraph.Simulation.Peers;
+
+/// <summary>Watches a node that runs on a folder with another history. It must take none of the network's entries, as far as the trails of
+/// the validators can show the difference. Its events reach no other checker, because they are not about this ledger.</summary>
+/// <param name="node">The node, whose stores are open.</param>
+/// <param name="world">Has the stores of the validators, and takes violations.</param>
+/// <param name="actors">Runs the node's actors.</param>
+internal sealed class ForeignNode(SimulatedNode node, FullDetail world, VirtualActorSystem actors) : INodeProbe
+{
+    /// <summary>The name of the property.</summary>
+    public const string Property = "history";
+
+    /// <summary>Long enough for a checkpoint, and for a trail on disk.</summary>
+    private static readonly Duration OtherHistory = Duration.FromMilliseconds(1_100);
+
+    private readonly LedgerTrail _trail = ((StoresOnFiles)node.Stores).Trail!;
+    private readonly LogIndex _last = LogIndex.Max(((StoresOnFiles)node.Stores).Trail!.Head.Index, node.Stores.State.Recover()!.Applied);
+    private bool _hasTakenEntries;
+
+    /// <summary>Runs the same network with other transactions, and returns the disks of the nodes that are to get a foreign folder. A node
+    /// that has stored no batch by then is left out.</summary>
+    public static Dictionary<NodeId, MemoryFolder> DisksFor(ExperimentDefinition experiment)
+    {
+        NodeId[] takers = [.. experiment.Faults.OfType<CrashFault>().Where(crash => crash.Repair == FolderPart.Foreign)
+            .SelectMany(crash => experiment.Deployment.NodesOf(crash.Target)).Distinct()];
+        if (takers.Length == 0)
+            return [];
+        using var other = new SimulatedWorld(experiment with { Seed = unchecked(experiment.Seed + 1), Faults = [] }, new Trace());
+        other.Kernel.RunUntil(VirtualTime.Zero + (OtherHistory * experiment.Live.Slowdown));
+        StoresOnFiles[] stores = [.. takers.Select(other.Find).Where(taker => taker.IsUp).Select(taker => (StoresOnFiles)taker.Stores)
+            .Where(one => one.State.Recover() is { Marks.Count: > 0 })];
+        // The file names the seed, which only tells the two histories apart here.
+        foreach (MemoryFolder data in stores.Select(one => one.Data!).Where(data => data.Entries.ContainsKey("settings")))
+            data.Remove("settings");
+        return stores.ToDictionary(one => one.Settings.Node, one => one.CopyDisk());
+    }
+
+    /// <inheritdoc/>
+    public void On(NodeEvent nodeEvent)
+    {
+        if (nodeEvent is NodeFailed { Cause: var cause })
+        {
+            // A broken invariant is still an error, unless the node tells its operator that the history is the reason.
+            if (node.Peers?.History?.Explains(cause) == true)
+                actors.Expect(cause);
+            node.StopSoon();
+        }
+        if (_hasTakenEntries || nodeEvent is not (Applied or SnapshotRestored))
+            return;
+        _hasTakenEntries = true;
+        if (world.Experiment.Live.ProtocolVersion is null or >= ProtocolVersions.WithHistories && AllValidatorsDiffer())
+            world.Note($"{Property}: {node.Id} takes entries of the network, although its ledger differs at entry {_last}");
+    }
+
+    private bool AllValidatorsDiffer() => _trail.Find(_last) is { } own && world.Stores
+        .Where(stores => stores.Settings.Node.Role == NodeRole.Validator && stores.Trail is not null)
+        .All(stores => stores.Trail!.Find(_last) is LedgerPoint theirs ? theirs.Contradicts(own) : stores.Trail.Head.Index < _last);
+}

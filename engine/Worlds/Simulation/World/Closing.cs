@@ -1,0 +1,134 @@
+using Aurigraph.Experiment.Faults;
+using Aurigraph.Node.Batches;
+using Aurigraph.Node.Intake;
+using Aurigraph.Simulation.Clients;
+using Aurigraph.Simulation.Ledgers;
+using Aurigraph.Simulation.Load;
+using Aurigraph.Simulation.Peers;
+using Aurigraph.Simulation.Time;
+using Aurigraph.Units;
+
+namespace Aurigraph.Simulation.World;
+
+/// <summary>Ends a run with <c>simulation.closing</c>. A network that has nothing to do looks healthy whatever is wrong with it. So after
+/// the last fault, an operator starts the nodes that are still down, clients send transactions of every kind, and what the nodes hold is
+/// audited. The run settles after each of these steps.</summary>
+/// <param name="world">The world.</param>
+internal sealed class Closing(SimulatedWorld world) : IKernelEvent
+{
+    private static readonly Duration Interval = Duration.FromMilliseconds(20);
+
+    private readonly HashSet<NodeId> _started = [];
+    private readonly Queue<LastTransaction>[] _open = [.. world.Nodes.Select(_ => new Queue<LastTransaction>())];
+    private bool _hasSent;
+    private bool _hasAudited;
+
+    /// <summary>What the last transactions still lack, as clauses.</summary>
+    public IEnumerable<string> Backlog => _open.Where(queue => queue.Count > 0).Select(queue => queue.Peek().Lack ?? "a client is busy");
+
+    /// <summary>Whether the world cannot settle until the operator takes the next step.</summary>
+    public bool AwaitsOperator => AwaitsFounders || world.Nodes.Any(IsTooOld);
+
+    /// <summary>Whether the network cannot be founded until the operator starts a validator.</summary>
+    private bool AwaitsFounders => world.Experiment.Simulation.Founding && world.Recorder.Commits.Committed == LogIndex.Zero
+        && world.Experiment.FirstVoters.Any(voter => !world.Find(voter).IsUp && !_started.Contains(voter));
+
+    /// <summary>Takes the next step in a world that has settled. Returns false if none is left.</summary>
+    public bool TakeStep()
+    {
+        if (UpgradeLatecomers() || StartStoppedNodes())
+            return true;
+        if (!_hasSent)
+            Send();
+        else if (!_hasAudited)
+            world.Full?.Audit();
+        else
+            return false;
+        (_hasAudited, _hasSent) = (_hasSent, true);
+        return true;
+    }
+
+    /// <summary>Each node gets one transaction at a time, so that even the smallest mempool has room.</summary>
+    public void Fire(long argument)
+    {
+        foreach (Queue<LastTransaction> queue in _open)
+        {
+            while (queue.TryPeek(out LastTransaction? next))
+            {
+                next.Advance(SendDescribed);
+                if (next.Lack is not null)
+                    break;
+                queue.Dequeue();
+            }
+        }
+        if (Backlog.Any())
+            world.Kernel.PostAfter(Interval * world.Experiment.Live.Slowdown, this);
+    }
+
+    /// <summary>A new network has moved on to a protocol version without waiting for this node, which has not taken part yet.</summary>
+    private bool IsTooOld(SimulatedNode node) => node.IsUp && world.Full?.Ledger.TakesPart(node.Id) == false
+        && world.Nodes.Any(other => other.Peers?.Agreement?.Range.Oldest > node.NewestVersion);
+
+    private bool UpgradeLatecomers()
+    {
+        SimulatedNode[] refused = [.. world.Nodes.Where(IsTooOld)];
+        foreach (SimulatedNode node in refused)
+        {
+            world.Faults.Crash(node, DiskAfterCrash.Kept);
+            node.IsUpgraded = true;
+        }
+        world.Faults.Start(refused);
+        return refused.Length > 0;
+    }
+
+    /// <summary>A node that refuses its folder gets an empty one. As the manual demands, that is done for one node at a time, and only
+    /// while the network commits.</summary>
+    private bool StartStoppedNodes()
+    {
+        SimulatedNode[] stopped = [.. world.Nodes.Where(node => !node.IsUp && world.Faults.MayRun(node))];
+        SimulatedNode[] untried = [.. stopped.Where(node => _started.Add(node.Id))];
+        if (untried.Length == 0 && world.Recorder.Leadership.CanCommit && Array.Find(stopped, n => n.Stores.IsDamaged) is { } refusing)
+        {
+            refusing.Wipe();
+            untried = [refusing];
+        }
+        world.Faults.Start(untried);
+        return untried.Length > 0;
+    }
+
+    private void Send()
+    {
+        // The clients of the load are done, and would take these transactions for their own.
+        world.Recorder.Clients = null;
+        foreach ((int place, SimulatedNode node) in world.Nodes.Index())
+        {
+            if (!node.IsUp || node.Id.Role != world.Experiment.Workload.SubmitTo)
+                continue;
+            foreach (LastTransaction transaction in TransactionsFor(node, place))
+                _open[place].Enqueue(transaction);
+        }
+        world.Kernel.Post(this);
+    }
+
+    private IEnumerable<LastTransaction> TransactionsFor(SimulatedNode node, int place)
+    {
+        if (world.Full is not { } full)
+        {
+            yield return new LastTransaction(node, "transaction");
+            yield break;
+        }
+        int version = node.Peers!.Agreement!.Status.StateVersion;
+        foreach ((int turn, (string kind, byte[] bytes)) in full.Transactions.OneOfEachKind().Index())
+        {
+            if (OlderReleases.VersionFor(bytes) > version)
+                continue;
+            if (node.Door!.FaultOf(bytes) is { } fault)
+                full.Note($"{RecipeClient.Property}: {node.Id} refuses a valid {kind}, because {fault}");
+            bool isAlone = (place + turn) % 2 == 0 || kind == DrawnTransactions.Deployment; // No batch may deploy a contract.
+            yield return new LastTransaction(node, kind) { Bytes = bytes, IsAlone = isAlone };
+        }
+    }
+
+    private void SendDescribed(SimulatedNode node, ISubmitter submitter) =>
+        node.Submit(new SimulatedOrigins(world).Make(node.Id, new TransactionGroup([world.Kernel.Now.Nanoseconds], default, submitter)));
+}
