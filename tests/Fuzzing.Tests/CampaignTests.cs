@@ -32,14 +32,16 @@ public sealed class CampaignTests
     }
 
     [Theory]
-    [InlineData(304_191)] // A batch that is larger than the stream's window follows a leader's empty entry.
-    [InlineData(304_518)] // Such batches alternate with small operations.
-    [InlineData(309_430)] // An entry is applied between the arrival of a snapshot and its restoring.
+    [InlineData("large-batch-after-empty-entry")] // The batch is larger than the window of the stream.
+    [InlineData("large-batches-between-operations")]
+    [InlineData("entry-applied-before-restoring")] // A snapshot has arrived, and is not restored yet.
     [Trait("Category", "slow")]
     [Trait("Suite", "promises")]
-    public void Rare_schedules_break_no_property(int seed)
+    public void Rare_schedules_break_no_property(string name)
     {
-        CampaignResult result = new Campaign(RandomScenario.ReadSizes, 1).Run((ulong)seed, (ulong)seed, Unlimited);
+        string saved = File.ReadAllText(RepositoryFolder.PathOf($"tests/Fuzzing.Tests/Saved/{name}.yaml"));
+
+        CampaignResult result = new Campaign(_ => ScenarioReader.ReadText(saved, name), 1).Run(1, 1, Unlimited);
 
         AssertPassed(1, result);
     }

@@ -1,3 +1,4 @@
+using Aurigraph.Fuzzing;
 using Aurigraph.PlantedFaults.Tests.Compiling;
 using Aurigraph.PlantedFaults.Tests.Mutants;
 using Aurigraph.PlantedFaults.Tests.Trials;
@@ -26,28 +27,18 @@ internal static class FaultHunt
     public static Finding? Find(MutantCompiler compiler, Mutant mutant, Type trial, ulong seeds, Row? known = null)
     {
         var world = new MutantContext(compiler.Compile(mutant));
-        Func<ulong, string?> run = world.Trial(trial);
+        Func<ulong, string?> run = world.Trial<ulong>(trial);
         return known?.Seed is { } seed && Finding.With(seed, run) is { } again && again.Property == known.Property ? again
             : Finding.Within(seeds, run);
     }
 
-    /// <summary>Runs seeds of the command <c>fuzz</c> on the whole program with a planted fault until one fails. Returns null when none
-    /// does.</summary>
-    /// <param name="mutant">The fault.</param>
-    /// <param name="seeds">The number of seeds to try, from 1 on.</param>
-    /// <param name="known">An earlier finding, whose seed is tried first; null for none.</param>
-    public static Finding? Fuzz(Mutant mutant, ulong seeds, Row? known)
-    {
-        Func<ulong, string?> run = new MutantContext(AllProjects.Value.Compile(mutant)).Trial(typeof(FuzzTrial));
-        if (known?.FuzzSeed is { } first && Finding.With(first, run) is { } again)
-            return again;
-        for (ulong seed = 1; seed <= seeds; seed++)
-        {
-            if (Finding.With(seed, run) is { } found)
-                return found;
-        }
-        return null;
-    }
+    /// <summary>Plants a fault in the whole program. The result runs the text of a scenario, like <see cref="FuzzTrial.Run"/>.</summary>
+    public static Func<string, string?> Planted(Mutant mutant) =>
+        new MutantContext(AllProjects.Value.Compile(mutant)).Trial<string>(typeof(FuzzTrial));
+
+    /// <summary>Runs the seeds of the command <c>fuzz</c> from 1 on, and returns the findings as they come.</summary>
+    public static IEnumerable<Finding> Fuzz(Func<string, string?> planted, int seeds) => Enumerable.Range(1, seeds)
+        .Select(seed => Finding.With((ulong)seed, drawn => planted(RandomScenario.Read(drawn).OwnYaml))).OfType<Finding>();
 
     /// <summary>Checks that the property in the table finds the fault, with the recorded seed or another one within the limit.</summary>
     public static void AssertFound(MutantCompiler compiler, Mutant mutant, Type trial, ulong seeds, ITestOutputHelper output)

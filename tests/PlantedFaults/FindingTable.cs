@@ -25,12 +25,14 @@ internal static class FindingTable
         fault.
 
         For faults in `engine/Protocol/Consensus`, the trial is [`fuzz --core`](../../docs/guide/debugging.md#fuzzing). For all others,
-        the last column has the first seed with which `fuzz` finds the fault in the whole simulated network, or how many seeds did not find
-        it. Faults at the end of the table have no other trial.
+        the last column says whether 500 seeds of `fuzz` find the fault in the whole simulated network. Faults at the end of the table have
+        no other trial. For each of them, the folder `Scenarios` has a scenario that `fuzz` drew, and the tests replay it.
+
+        These faults were chosen by hand. [Mutants that a tool makes](mutants.md) are a fairer measure of `fuzz`.
 
         "The node's own invariant" means that a node detected the fault and stopped before any other node could see its effect.
 
-        | planted in | fault | found by | with seed | with seed of `fuzz` |
+        | planted in | fault | found by | with seed | found by `fuzz` |
         | --- | --- | --- | --- | --- |
 
         """;

@@ -1,3 +1,4 @@
+using Aurigraph.Fuzzing;
 using Aurigraph.PlantedFaults.Tests.Mutants;
 using Aurigraph.PlantedFaults.Tests.Trials;
 using Xunit.Abstractions;
@@ -8,51 +9,56 @@ namespace Aurigraph.PlantedFaults.Tests;
 [Trait("Category", "slow")]
 public sealed class FuzzFaultTests(ITestOutputHelper output)
 {
-    private const ulong Seeds = 500;
+    private const int Seeds = 500;
 
-    /// <summary>How many seeds to try for each fault of the other trials; 0 unless that was asked for.</summary>
-    private static readonly ulong SeedsOfLongRun = ulong.Parse(Environment.GetEnvironmentVariable("AURIGRAPH_FUZZ_FAULTS") ?? "0");
+    /// <summary>How many seeds to try for each fault; 0 unless that was asked for.</summary>
+    private static readonly int SeedsOfLongRun = int.Parse(Environment.GetEnvironmentVariable("AURIGRAPH_FUZZ_FAULTS") ?? "0");
 
     public static string? Obstacle =>
         SeedsOfLongRun > 0 ? null : "This takes ten minutes. Set AURIGRAPH_FUZZ_FAULTS=500 to try so many seeds for each fault.";
 
     public static TheoryData<string> Faults => [.. FuzzMutants.All.Select(m => m.Name)];
 
-    public static TheoryData<string> FaultsOfOtherTrials => [.. NodeMutants.All.Concat(RepeatMutants.All).Select(m => m.Name)];
+    public static TheoryData<string> FaultsOfAllNodes =>
+        [.. NodeMutants.All.Concat(RepeatMutants.All).Concat(FuzzMutants.All).Select(m => m.Name)];
 
+    /// <summary>A change of the node may move its timing, so that a saved scenario misses the fault. Seeds must then find it.</summary>
     [Theory]
     [MemberData(nameof(Faults))]
     public void The_fuzzer_finds_that(string error)
     {
         Mutant mutant = FuzzMutants.All.Single(m => m.Name == error);
-        Row? row = FindingTable.Row(mutant);
+        Func<string, string?> planted = FaultHunt.Planted(mutant);
+        string? property = FindingTable.Row(mutant)?.Property;
+        if (SavedScenarios.Of(mutant) is { } saved && Finding.With(0, _ => planted(saved)) is { } again && again.Property == property)
+            return;
 
-        Finding? found = FaultHunt.Fuzz(mutant, Seeds, FindingTable.IsApproving ? null : row);
+        Finding? found = FaultHunt.Fuzz(planted, Seeds).FirstOrDefault(one => FindingTable.IsApproving || one.Property == property);
 
-        Assert.True(found is not null, $"\"{error}\" was not found within {Seeds} seeds.");
+        Assert.True(found is not null, $"\"{error}\" was not found by {property} within {Seeds} seeds.");
         output.WriteLine($"{error}: seed {found.Seed}: {found.Text}");
-        if (FindingTable.IsApproving)
-            FindingTable.Approve(mutant, _ => new Row(found.Property, null, Row.FuzzResult(found, Seeds)));
-        else
-            Assert.Equal(row?.Property, found.Property);
+        if (!FindingTable.IsApproving)
+            return;
+        SavedScenarios.Save(mutant, RandomScenario.Read(found.Seed).OwnYaml);
+        FindingTable.Approve(mutant, _ => new Row(found.Property, null, "yes"));
     }
 
-    /// <summary>Otherwise these seeds would prove nothing.</summary>
+    /// <summary>Otherwise these scenarios would prove nothing.</summary>
     [Fact]
-    public void Without_a_fault_the_same_seeds_find_nothing() =>
-        Assert.All(FuzzMutants.All.Select(m => FindingTable.Row(m)!.FuzzSeed!.Value).Distinct(), seed => Assert.Null(FuzzTrial.Run(seed)));
+    public void Without_a_fault_the_saved_scenarios_find_nothing() =>
+        Assert.All(FuzzMutants.All.Select(SavedScenarios.Of).Distinct(), scenario => Assert.Null(FuzzTrial.Run(scenario!)));
 
     /// <summary>Checks, or records, the last column of the table.</summary>
     [RequiresTheory(typeof(FuzzFaultTests))]
-    [MemberData(nameof(FaultsOfOtherTrials))]
+    [MemberData(nameof(FaultsOfAllNodes))]
     public void The_table_has_what_the_fuzzer_finds_of(string error)
     {
         Mutant mutant = FaultHunt.All.Single(m => m.Name == error);
 
-        Finding? found = FaultHunt.Fuzz(mutant, SeedsOfLongRun, known: null);
+        Finding? found = FaultHunt.Fuzz(FaultHunt.Planted(mutant), SeedsOfLongRun).FirstOrDefault();
 
-        string result = Row.FuzzResult(found, SeedsOfLongRun);
-        output.WriteLine($"{error}: {result}: {found?.Text}");
+        output.WriteLine($"{error}: seed {found?.Seed}: {found?.Text}");
+        string result = found is null ? "no" : "yes";
         if (FindingTable.IsApproving)
             FindingTable.Approve(mutant, row => row! with { Fuzz = result });
         else

@@ -11,6 +11,7 @@ using Aurigraph.Live.Endpoints.Metrics;
 using Aurigraph.Live.Nodes;
 using Aurigraph.Runs.Tests;
 using Aurigraph.Units;
+using Aurigraph.Worlds.Intake;
 
 namespace Aurigraph.CommandLine.Tests.Releases;
 

@@ -3,6 +3,7 @@ using System.Security.Cryptography;
 using Aurigraph.Live.Intake;
 using Aurigraph.Live.Nodes;
 using Aurigraph.Units;
+using Aurigraph.Worlds.Intake;
 
 namespace Aurigraph.Live.Tests.Endpoints;
 

@@ -5,6 +5,7 @@ using System.Text;
 using Aurigraph.Live.Endpoints;
 using Aurigraph.Live.Nodes;
 using Aurigraph.Units;
+using Aurigraph.Worlds.Intake;
 
 namespace Aurigraph.Live.Tests.Endpoints;
 

@@ -6,6 +6,7 @@ using System.Text.Json.Nodes;
 using Aurigraph.Live.Endpoints;
 using Aurigraph.Live.Nodes;
 using Aurigraph.Live.Tests.Network;
+using Aurigraph.Worlds.Intake;
 
 namespace Aurigraph.Live.Tests.Endpoints;
 

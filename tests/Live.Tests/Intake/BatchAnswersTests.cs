@@ -1,9 +1,9 @@
 using Aurigraph.Live.Grpc;
-using Aurigraph.Live.Intake;
 using Aurigraph.Node.Intake;
 using Aurigraph.Node.Ledger;
 using Aurigraph.Units;
 using Aurigraph.V11;
+using Aurigraph.Worlds.Intake;
 using Grpc.Core;
 
 namespace Aurigraph.Live.Tests.Intake;

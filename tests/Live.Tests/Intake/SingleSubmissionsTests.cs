@@ -1,14 +1,15 @@
 using Aurigraph.Experiment;
-using Aurigraph.Live.Intake;
 using Aurigraph.Live.Nodes;
 using Aurigraph.Live.Statuses;
 using Aurigraph.Live.Tests.Endpoints;
+using Aurigraph.Live.Time;
 using Aurigraph.Node.Batches;
 using Aurigraph.Node.Intake;
 using Aurigraph.Node.Ledger;
 using Aurigraph.Node.Ports;
 using Aurigraph.Node.Transactions;
 using Aurigraph.Units;
+using Aurigraph.Worlds.Intake;
 using Aurigraph.Worlds.Load;
 
 namespace Aurigraph.Live.Tests.Intake;
@@ -27,7 +28,10 @@ public sealed class SingleSubmissionsTests
     public SingleSubmissionsTests()
     {
         var gate = new AdmissionGate(Self, 10_000, Duration.FromSeconds(1_000), new SubmitterProbe());
-        _entrance = new NodeEntrance(Self, gate, _submitted.Add, () => _isServing) { Calls = new CallMemory(1_000, 3_000) };
+        _entrance = new NodeEntrance(Self, gate, _submitted.Add, () => _isServing, MonotonicClock.Instance)
+        {
+            Calls = new CallMemory(1_000, 3_000),
+        };
         _node = new SingleSubmissions(_entrance,
             new StatusTable(least: 2, most: 6, _clock) { OrdersNonces = true }, verifier: null, (_, _) => _wakeUps++);
     }

@@ -1,6 +1,7 @@
 using Aurigraph.Live.Network.Agreement;
 using Aurigraph.Node.Agreement;
 using Aurigraph.Node.Ledger;
+using Aurigraph.Node.Wire;
 using Aurigraph.Units;
 
 namespace Aurigraph.Live.Tests.Network;
@@ -22,6 +23,6 @@ public sealed class NoticeFramesTests
             plain with { Ledger = -11, History = history with { IsApart = true } },
         ];
 
-        Assert.All(notices, notice => Assert.Equal(notice, NoticeFrames.Read(NoticeFrames.Write(notice))));
+        Assert.All(notices, notice => Assert.Equal(notice, NoticeFrames.Read(NoticeCodec.Write(notice))));
     }
 }

@@ -9,14 +9,14 @@ internal sealed class MutantContext(IReadOnlyDictionary<string, byte[]> mutated)
 {
     /// <summary>Loads a trial into this context by the name of its type. The result takes a seed and returns what the trial
     /// found.</summary>
-    public Func<ulong, string?> Trial(Type trial)
+    public Func<TInput, string?> Trial<TInput>(Type trial)
     {
-        Func<ulong, string?> run = Entry<Func<ulong, string?>>(trial);
-        return seed =>
+        Func<TInput, string?> run = Entry<Func<TInput, string?>>(trial);
+        return input =>
         {
             // Akka finds the scheduler, dispatcher and mailbox by name.
             using (EnterContextualReflection())
-                return run(seed);
+                return run(input);
         };
     }
 

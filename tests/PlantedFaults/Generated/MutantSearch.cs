@@ -3,14 +3,16 @@ using System.Collections.Concurrent;
 namespace Aurigraph.PlantedFaults.Tests.Generated;
 
 /// <summary>Finds out which mutants some seeds find. Each seed first runs without mutants, which shows the switches that it reaches.
-/// Then it runs with a whole group of those mutants at once, and a group that fails is halved until single mutants remain.</summary>
+/// Then it runs with whole groups of those mutants at once, and a group that fails is halved until single mutants remain.</summary>
 /// <remarks>A mutant counts as found only if a seed fails with that mutant alone. One mutant of a group may hide another, so the score
 /// can be too low, but not too high.</remarks>
 /// <param name="run">Runs a seed with some mutants, and with a limit of steps.</param>
 /// <param name="switches">The number of all mutants.</param>
 internal sealed class MutantSearch(Func<ulong, IEnumerable<GeneratedMutant>, long, SwitchedRun> run, int switches)
 {
-    private const int GroupMax = 64;
+    // Each seed divides the mutants anew, so that one which hides another does not do so in all seeds.
+    private const int Groups = 3;
+    private const int GroupMin = 8;
 
     // A mutant may cause much useless work and still end, so the limit is far above the steps without it.
     private const long StepsFactor = 50;
@@ -41,7 +43,9 @@ internal sealed class MutantSearch(Func<ulong, IEnumerable<GeneratedMutant>, lon
             throw new InvalidOperationException($"Seed {seed} fails without a mutant: {plain.Violation}");
         for (int number = 0; number < switches; number++)
             Interlocked.Add(ref _reachedBy[number], plain.Reached[number] ? 1 : 0);
-        foreach (GeneratedMutant[] group in sample.Where(m => plain.Reached[m.Number] && !_found.ContainsKey(m)).Chunk(GroupMax))
+        GeneratedMutant[] open =
+            [.. sample.Where(m => plain.Reached[m.Number] && !_found.ContainsKey(m)).OrderBy(m => m.RankIn(-(int)seed))];
+        foreach (GeneratedMutant[] group in open.Chunk(Math.Max(GroupMin, (open.Length / Groups) + 1)))
             Search(seed, group, StepsSpare + (StepsFactor * plain.Steps));
     }
 

@@ -1,14 +1,12 @@
 using Aurigraph.Fuzzing;
+using Aurigraph.Scenarios;
 
 namespace Aurigraph.PlantedFaults.Tests.Trials;
 
-/// <summary>The command <c>fuzz</c>: a random scenario of the whole simulated network, with random faults.</summary>
+/// <summary>The command <c>fuzz</c>: a scenario of the whole simulated network, with faults.</summary>
 internal static class FuzzTrial
 {
-    /// <summary>Runs a seed. Returns what went wrong first, or null.</summary>
-    public static string? Run(ulong seed)
-    {
-        CampaignResult result = new Campaign(RandomScenario.Read, jobs: 1).Run(seed, seed, Timeout.InfiniteTimeSpan);
-        return result.Failures.Count == 0 ? null : result.Failures[0].First.Finding!.Message;
-    }
+    /// <summary>Runs the text of a scenario. Returns what went wrong first, or null.</summary>
+    public static string? Run(string scenario) =>
+        SeedRun.Execute(seed: 0, ScenarioReader.ReadText(scenario, "scenario"), CancellationToken.None).Finding?.Message;
 }

@@ -1,15 +1,16 @@
 using System.Threading.Channels;
 using Aurigraph.Live.Endpoints;
 using Aurigraph.Live.Grpc;
-using Aurigraph.Live.Intake;
 using Aurigraph.Live.Nodes;
 using Aurigraph.Live.Tests.Endpoints;
+using Aurigraph.Live.Time;
 using Aurigraph.Node.Batches;
 using Aurigraph.Node.Events;
 using Aurigraph.Node.Intake;
 using Aurigraph.Node.Ledger;
 using Aurigraph.Units;
 using Aurigraph.V11;
+using Aurigraph.Worlds.Intake;
 using Aurigraph.Worlds.Load;
 using Google.Protobuf;
 using Grpc.Core;
@@ -312,7 +313,7 @@ public sealed class BatchStreamTests : IAsyncLifetime, IDisposable
     private async Task<Call> OpenAsync(
         EndpointSettings? settings = null, bool ordersNonces = false, CallMemory? memory = null)
     {
-        NodeEntrance entrance = new(Self, _gate, group => _submitted.Writer.TryWrite(group), () => true)
+        NodeEntrance entrance = new(Self, _gate, group => _submitted.Writer.TryWrite(group), () => true, MonotonicClock.Instance)
         {
             Calls = memory ?? CallMemory.Unlimited(),
             IsCutOff = () => _isCutOff,

@@ -9,6 +9,7 @@ using Aurigraph.Live.Tests.Endpoints;
 using Aurigraph.Node.Ledger;
 using Aurigraph.Units;
 using Aurigraph.V11;
+using Aurigraph.Worlds.Intake;
 using Google.Protobuf;
 using Grpc.Core;
 using static Aurigraph.CommandLine.Tests.Live.Grpc.GrpcClient;

@@ -5,6 +5,7 @@ using Aurigraph.Live.Services;
 using Aurigraph.Live.Statuses;
 using Aurigraph.Node.Transactions;
 using Aurigraph.Units;
+using Aurigraph.Worlds.Intake;
 using Microsoft.Extensions.Logging.Abstractions;
 using StackExchange.Redis;
 using static Aurigraph.CommandLine.Tests.Live.Services.ServedNetwork;

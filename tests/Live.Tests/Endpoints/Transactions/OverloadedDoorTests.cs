@@ -1,8 +1,9 @@
 using Aurigraph.Live.Endpoints.Transactions;
-using Aurigraph.Live.Intake;
+using Aurigraph.Live.Time;
 using Aurigraph.Node.Events;
 using Aurigraph.Node.Ports;
 using Aurigraph.Units;
+using Aurigraph.Worlds.Intake;
 using Aurigraph.Worlds.Load;
 
 namespace Aurigraph.Live.Tests.Endpoints.Transactions;
@@ -16,7 +17,7 @@ public sealed class OverloadedDoorTests : INodeProbe, ITransactionVerifier
     public void A_transaction_without_room_is_not_verified_and_displaces_no_status()
     {
         var gate = new AdmissionGate(NodeId.Business(1), 1, Duration.FromSeconds(1_000), this);
-        var entrance = new NodeEntrance(NodeId.Business(1), gate, _ => { }, () => true);
+        var entrance = new NodeEntrance(NodeId.Business(1), gate, _ => { }, () => true, MonotonicClock.Instance);
         var door = new SingleSubmissions(entrance, new StatusTable(1, 1, TimeProvider.System), this, (_, _) => { });
         (byte[] first, byte[] second) = (new byte[64], new byte[65]);
         string id = door.Submit(first, default).Id!;

@@ -6,6 +6,7 @@ using Aurigraph.Live.Endpoints;
 using Aurigraph.Live.Nodes;
 using Aurigraph.Node.Transactions;
 using Aurigraph.Units;
+using Aurigraph.Worlds.Intake;
 
 namespace Aurigraph.Live.Tests.Endpoints.Transactions;
 
