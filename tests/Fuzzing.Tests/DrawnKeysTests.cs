@@ -11,6 +11,7 @@ public sealed partial class DrawnKeysTests
         ("It describes or judges a run, and no node sees it.",
             ["schema", "description", "warmup", "thresholds", "safety", "capsule", "deployment.name", "machine.uncertainty"]),
         ("It is another way to write a time that is drawn.", ["workload.mix[].cpu("]),
+        ("Every simulated seed needs it, or could pass without executing anything.", ["simulation.closing"]),
         ("It has only one value in this version.", ["consensus.groups"]),
         ("Only a program with an application of its own has a choice, and all its seeds select that one.", ["application"]),
         ("It needs an application of the user's own, whose seeds draw it.", ["simulation.changedCalls"]),

@@ -1,4 +1,5 @@
 using Aurigraph.Fuzzing;
+using Aurigraph.PlantedFaults.Tests.Compiling;
 using Aurigraph.PlantedFaults.Tests.Mutants;
 using Aurigraph.PlantedFaults.Tests.Trials;
 using Xunit.Abstractions;
@@ -41,6 +42,20 @@ public sealed class FuzzFaultTests(ITestOutputHelper output)
             return;
         SavedScenarios.Save(mutant, RandomScenario.Read(found.Seed).OwnYaml);
         FindingTable.Approve(mutant, _ => new Row(found.Property, null, "yes"));
+    }
+
+    [Fact]
+    public void The_fuzzer_finds_that_a_truncated_call_counts_as_a_failure_of_the_machine()
+    {
+        const string Project = "engine/Foundation/Applications";
+        var mutant = new Mutant("any IOException stops the node", Project,
+            new Edit("MachineFailures.cs", "OutOfMemoryException or Insufficient", "IOException or OutOfMemoryException or Insufficient"));
+
+        Finding? found = FaultHunt.Find(new MutantCompiler(Project), mutant, typeof(ApplicationTrial), Seeds);
+
+        Assert.Contains("throws EndOfStreamException", found?.Text, StringComparison.Ordinal);
+        Assert.Null(ApplicationTrial.Run(found!.Seed));
+        output.WriteLine($"{mutant}: seed {found.Seed}: {found.Text}");
     }
 
     /// <summary>Otherwise these scenarios would prove nothing.</summary>

@@ -48,7 +48,7 @@ public static class CallSample
                 : result != otherResult ? $"{result} in one process, but {otherResult} in another" : "";
             if (difference.Length > 0)
             {
-                return new Finding($"application: call {place + 1} of a sample, {call}, {difference}. Look for code that depends on the "
+                return new Finding($"application: generated call {place + 1}, {call}, {difference}. Look for code that depends on the "
                     + "process, such as a loop over an ImmutableDictionary or ImmutableHashSet with string keys, and use a sorted one");
             }
         }

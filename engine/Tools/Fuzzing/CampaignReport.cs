@@ -34,7 +34,7 @@ public static class CampaignReport
             [
                 new Facts([.. Calls(result.Calls), .. Effort(result)]) { NameWidth = NameWidth },
                 .. result.Failures.Select((failure, i) => Described(failure, capsules.ElementAtOrDefault(i))),
-                .. result.BetweenProcesses is { } difference ? [new Heading($"FAILURE     {difference.Message}")] : Array.Empty<Heading>(),
+                .. result.BetweenProcesses is { } difference ? [Described(difference)] : Array.Empty<Section>(),
             ],
         };
     }
@@ -83,6 +83,9 @@ public static class CampaignReport
             $"{seeds - waits.SlowSeeds:#,0} of {Counted.Of(seeds, "seed")} resumed commits within {Resumptions.QuickWait} election " +
             $"timeouts{expected}; seed {waits.LongestSeed} took longest, {waits.LongestWait:0.0} timeouts");
     }
+
+    private static Section Described(Finding difference) => new(new Heading($"FAILURE     {difference.Message}"),
+        new Facts([new("next", "mend the application, and run `fuzz` again; no seed can show this")]) { NameWidth = NameWidth });
 
     private static Section Described(Failure failure, string? capsule)
     {

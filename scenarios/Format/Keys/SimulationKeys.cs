@@ -63,7 +63,8 @@ internal static class SimulationKeys
             SegmentSize = group.GetOr(SegmentSize, SimulationSettings.Default.SegmentSize),
             Irregular = group.GetOr(Irregular, 0),
             ChangedCalls = group.Has(ChangedCalls) ? group.Get(ChangedCalls) : null,
-            Constants = group.Has(Constants) ? new NodeConstants([.. group.Get(Constants).Select(item => item.Value)]) : NodeConstants.Usual,
+            Constants = group.Has(Constants)
+                ? new NodeConstants([.. group.Get(Constants).Select(item => item.Value)]) : NodeConstants.Usual,
             Founding = group.GetOr(Founding, false),
             Closing = group.GetOr(Closing, false),
         };

@@ -21,7 +21,7 @@ internal static class ApplicationProgram
         string chosen = args.Single(argument => argument.StartsWith(Option, StringComparison.Ordinal));
         IApplication application = chosen[Option.Length..].Split(',') is [var version, var step]
             ? new Tally(int.Parse(version, CultureInfo.InvariantCulture), int.Parse(step, CultureInfo.InvariantCulture))
-            : new SmallBank();
+            : chosen == ArgumentFor(new Fees()) ? new Fees() : new SmallBank();
         return AurigraphSim.RunAsync([.. args.Where(argument => argument != chosen)], application);
     }
 }

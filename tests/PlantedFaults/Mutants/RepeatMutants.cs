@@ -9,7 +9,7 @@ internal static class RepeatMutants
             "recent?.TryAdd(transfer) ??", "(recent?.TryAdd(transfer) | true) ??"),
         Of("a checkpoint omits the executed transactions", "Ledger/LedgerBook.cs", "        Recent = _recent.OldestFirst,\n", ""),
         Of("only the last two transactions are remembered", "Ledger/RecentTransfers.cs",
-            "Math.Max(0, _added - Capacity)", "Math.Max(0, _added - 2)"),
+            "Math.Max(0, _added - _capacity)", "Math.Max(0, _added - 2)"),
     ];
 
     private static Mutant Of(string name, string file, string find, string replace) =>

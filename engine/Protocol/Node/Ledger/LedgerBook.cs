@@ -26,7 +26,8 @@ internal sealed class LedgerBook
     private bool _isHashShared;
 
     public LedgerBook(
-        NodeId self, LedgerState state, Func<MemberConfiguration>? initial = null, long incarnationFloor = 0, NodeConstants? constants = null)
+        NodeId self, LedgerState state, Func<MemberConfiguration>? initial = null, long incarnationFloor = 0,
+        NodeConstants? constants = null)
     {
         constants ??= NodeConstants.Usual;
         _recentMax = constants.Of(NodeConstant.RecentTransfers, RecentTransfers.Capacity);

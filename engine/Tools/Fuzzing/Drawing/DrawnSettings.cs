@@ -49,8 +49,7 @@ internal sealed class DrawnSettings(Swarm swarm, Outline outline)
             swarm.Always("simulation.segmentSize", "1KB", "2KB", "8KB", "8KB", "30KB", "200KB");
         if (outline.Has(Feature.IrregularTransactions))
             swarm.Always("simulation.irregular", 0.1, 0.3, 0.6);
-        if (outline.Has(Feature.Founding))
-            swarm.Always("simulation.founding", true);
+        swarm.Always("simulation.founding", outline.Has(Feature.Founding));
         DrawnConstants.Draw(swarm, outline);
         if (outline.Has(Feature.OlderVersion))
             swarm.Always("live.protocolVersion", ProtocolVersions.Oldest, ProtocolVersions.WithNotices, ProtocolVersions.Newest - 1);

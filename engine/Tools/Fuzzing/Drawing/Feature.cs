@@ -4,7 +4,7 @@ namespace Aurigraph.Fuzzing.Drawing;
 /// one wins, and a feature comes after those that it needs.</summary>
 internal enum Feature
 {
-    /// <summary>Windows and backlogs have the sizes of a plan for a million transactions a second, and large transactions fill them.</summary>
+    /// <summary>Windows and backlogs have the sizes of a plan for a million TPS, and large transactions fill them.</summary>
     FullSize,
 
     /// <summary>The scenario has <c>simulation.detail: full</c>.</summary>

@@ -85,11 +85,15 @@ internal sealed class ResumptionJudge
         foreach (SimulatedNode origin in _world.Nodes.Where(n => Recorder.Transactions.InFlightOf(n.Id) > 0 && Runs(n)))
         {
             SimulatedNode[] reached = [.. running.Where(v => Reaches(origin, v) && Reaches(v, origin))];
-            if (HasQuorum(reached) && !LacksLeaver(reached) && IsCleanlyConnected(reached, running))
+            if (HasQuorum(reached) && !LacksFounder(reached) && !LacksLeaver(reached) && IsCleanlyConnected(reached, running))
                 return (origin, reached);
         }
         return null;
     }
+
+    /// <summary>A new network needs all its first voters, and not just a quorum.</summary>
+    private bool LacksFounder(SimulatedNode[] group) => _world.Experiment.Simulation.Founding
+        && Recorder.Commits.Committed == LogIndex.Zero && _world.Experiment.FirstVoters.Except(group.Select(v => v.Id)).Any();
 
     /// <summary>Voters that have not learned of a removal still count the removed validator, so they may have no quorum without
     /// it.</summary>

@@ -170,7 +170,8 @@ internal sealed class SimulatedWorld : IDisposable
     public long Sendable => Full is { TakesLoad: false } ? 0 : Load.CountSendable();
 
     /// <summary>What else a run must finish in order to recover, as clauses.</summary>
-    public IEnumerable<string> Unfinished => (Closing?.Backlog ?? []).Concat(Full is not null && Experiment.MustRecover ? Full.Backlog : []);
+    public IEnumerable<string> Unfinished =>
+        (Closing?.Backlog ?? []).Concat(Full is not null && Experiment.MustRecover ? Full.Backlog : []);
 
     /// <summary>The running nodes that follow the log and have not applied all committed entries.</summary>
     public IEnumerable<SimulatedNode> Lagging => Nodes.Where(n => n.IsUp && n.Follows
