@@ -17,7 +17,7 @@ public sealed class OperatorTests
             - { role: validator, count: 3, cores: 2, memory: 1GB }
             - { role: business, cores: 2, memory: 1GB }
             - { role: slim, count: 2, cores: 1, memory: 1GB }
-        storage: { checkpointInterval: 100ms }
+        storage: { state: memory, checkpointInterval: 100ms }
         workload: { accounts: { count: 100 }, stages: [{ rate: 100/s, for: rest }] }
         safety: { liveness: on }
         simulation: { detail: full, segmentSize: 8KB, closing: true }

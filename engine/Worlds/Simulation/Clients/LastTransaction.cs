@@ -1,6 +1,7 @@
 using Aurigraph.Node.Intake;
 using Aurigraph.Node.Ledger;
 using Aurigraph.Node.Ports;
+using Aurigraph.Simulation.Ledgers;
 using Aurigraph.Simulation.World;
 using Aurigraph.Units;
 using Aurigraph.Worlds.Intake;
@@ -10,9 +11,11 @@ namespace Aurigraph.Simulation.Clients;
 /// <summary>One of the transactions with which a run closes. It is sent until its node takes it, and must then get its outcome.</summary>
 /// <param name="node">The node that it goes to.</param>
 /// <param name="kind">Its kind, for messages.</param>
-internal sealed class LastTransaction(SimulatedNode node, string kind) : IOutcomeReader
+/// <param name="ledger">Knows which entries the node has executed; null without full detail.</param>
+internal sealed class LastTransaction(SimulatedNode node, string kind, LedgerAudit? ledger = null) : IOutcomeReader
 {
     private string? _id;
+    private LogIndex? _executedAfter;
     private bool _isUnderWay;
     private bool _isFinal;
     private TransferOutcome _outcome;
@@ -28,7 +31,8 @@ internal sealed class LastTransaction(SimulatedNode node, string kind) : IOutcom
         : IsExecutedByNode && _outcome == TransferOutcome.Unknown ? $"a last {kind} at {node.Id} has no outcome"
         : null;
 
-    private bool IsExecutedByNode => Bytes is not null && node.Id.Role != NodeRole.Slim;
+    /// <summary>A node that loads a snapshot meanwhile may skip the entry, and then knows no outcome.</summary>
+    private bool IsExecutedByNode => Bytes is not null && node.Id.Role != NodeRole.Slim && ledger?.ExecutesAfter(node.Id) == _executedAfter;
 
     /// <summary>Polls its status, or sends it if it is not under way.</summary>
     /// <param name="sendDescribed">Sends a transaction without bytes, for a submitter.</param>
@@ -38,7 +42,7 @@ internal sealed class LastTransaction(SimulatedNode node, string kind) : IOutcom
             OnStatus(status);
         if (_isUnderWay)
             return;
-        _isUnderWay = true;
+        (_isUnderWay, _executedAfter) = (true, ledger?.ExecutesAfter(node.Id));
         if (Bytes is null)
             sendDescribed(node, this);
         else if (IsAlone ? (_id = node.Door!.SubmitOne(Bytes)) is null : node.Door!.SubmitBatch(Bytes, _ => this) == 0)

@@ -74,6 +74,9 @@ internal sealed class LedgerAudit(SimulatedWorld world, Action<string?> note, Ap
         }
     }
 
+    /// <summary>The entry of a node's last start or snapshot. It has executed all later ones itself.</summary>
+    public LogIndex ExecutesAfter(NodeId node) => _executesAfter.GetValueOrDefault(node);
+
     /// <summary>Whether a node has ever applied an entry.</summary>
     public bool TakesPart(NodeId node) => _takingPart.Contains(node);
 

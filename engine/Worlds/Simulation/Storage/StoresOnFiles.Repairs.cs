@@ -36,12 +36,15 @@ internal sealed partial class StoresOnFiles
     public bool IsForeign { get; private set; }
 
     /// <summary>The data folder, as the disk has it; null if there is none.</summary>
-    public MemoryFolder? Data =>
-        (_disk.Root.Entries.GetValueOrDefault("data") as MemoryFolder)?.Entries.GetValueOrDefault(_node.Id.ToString()) as MemoryFolder;
+    public MemoryFolder? Data => DataIn(_disk.Root);
 
     private MemoryFolder ArchiveFolder => (MemoryFolder)Data!.Entries[FolderDamage.Archive];
 
     private bool HasWrongDates => Experiment.Faults.Any(fault => fault is ClockFault { DateError.Nanoseconds: not 0 });
+
+    /// <summary>Finds the data folder on the disk, or on a copy of it; null if there is none.</summary>
+    public MemoryFolder? DataIn(MemoryFolder root) =>
+        (root.Entries.GetValueOrDefault("data") as MemoryFolder)?.Entries.GetValueOrDefault(_node.Id.ToString()) as MemoryFolder;
 
     /// <summary>Returns a copy of the whole disk.</summary>
     public MemoryFolder CopyDisk() => _disk.Root.Copy();

@@ -125,7 +125,7 @@ internal sealed class Closing(SimulatedWorld world) : IKernelEvent
             if (node.Door!.FaultOf(bytes) is { } fault)
                 full.Note($"{RecipeClient.Property}: {node.Id} refuses a valid {kind}, because {fault}");
             bool isAlone = (place + turn) % 2 == 0 || kind == DrawnTransactions.Deployment; // No batch may deploy a contract.
-            yield return new LastTransaction(node, kind) { Bytes = bytes, IsAlone = isAlone };
+            yield return new LastTransaction(node, kind, full.Ledger) { Bytes = bytes, IsAlone = isAlone };
         }
     }
 

@@ -137,7 +137,7 @@ internal sealed class FullDetail
     }
 
     /// <summary>Audits a network that has settled. Two nodes that execute are asked for all accounts, and their folders are opened
-    /// again. With more nodes, a run would mostly audit.</summary>
+    /// again. The folder of one node of each role is repaired. With more nodes, a run would mostly audit.</summary>
     public void Audit()
     {
         const int AuditedMax = 2;
@@ -151,6 +151,9 @@ internal sealed class FullDetail
             if (Experiment.Storage is { Engine: not StateEngine.Memory, Sync: SyncMode.Batch })
                 Note(new FolderAudit((StoresOnFiles)node.Stores, this, _draws).Run());
         }
+        IEnumerable<SimulatedNode> running = _world.Nodes.Where(node => node.IsUp && Experiment.Storage.Sync == SyncMode.Batch);
+        foreach (SimulatedNode node in running.OrderBy(_ => _draws.NextUInt64()).DistinctBy(node => node.Id.Role))
+            Note(new RepairAudit((StoresOnFiles)node.Stores, _draws).Run());
     }
 
     private void OnAllAccounts(NodeId node, AccountReading[]? readings)
