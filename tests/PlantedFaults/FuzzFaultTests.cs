@@ -49,7 +49,7 @@ public sealed class FuzzFaultTests(ITestOutputHelper output)
     {
         const string Project = "engine/Foundation/Applications";
         var mutant = new Mutant("any IOException stops the node", Project,
-            new Edit("MachineFailures.cs", "OutOfMemoryException or Insufficient", "IOException or OutOfMemoryException or Insufficient"));
+            new Edit("MachineFailures.cs", "_ => thrown.InnerException", "_ => thrown is IOException || thrown.InnerException"));
 
         Finding? found = FaultHunt.Find(new MutantCompiler(Project), mutant, typeof(ApplicationTrial), Seeds);
 

@@ -117,10 +117,12 @@ internal sealed partial class MutableProject
     /// <summary>The source that the build normally generates: global usings, the version, and access to internals.</summary>
     private static string Prelude(string file)
     {
-        IEnumerable<string> usings = XDocument.Load(file).Descendants("Using").Select(u => u.Attribute("Include")!.Value);
-        return string.Concat(Implicit.Concat(usings).Select(u => $"global using {u};\n")) +
+        var project = XDocument.Load(file);
+        IEnumerable<string> Items(string name) => project.Descendants(name).SelectMany(item => item.Attribute("Include")!.Value.Split(';'));
+        IEnumerable<string> friends = Items("InternalsVisibleTo").Append($"{Path.GetFileNameWithoutExtension(file)}.Tests");
+        return string.Concat(Implicit.Concat(Items("Using")).Select(u => $"global using {u};\n")) +
             $"[assembly: System.Reflection.AssemblyVersion(\"{typeof(MutableProject).Assembly.GetName().Version}\")]\n" +
-            $"[assembly: System.Runtime.CompilerServices.InternalsVisibleTo(\"{Path.GetFileNameWithoutExtension(file)}.Tests\")]\n";
+            string.Concat(friends.Select(friend => $"[assembly: System.Runtime.CompilerServices.InternalsVisibleTo(\"{friend}\")]\n"));
     }
 
     private static IEnumerable<MetadataReference> References() =>

@@ -27,11 +27,16 @@ internal sealed class Closing(SimulatedWorld world) : IKernelEvent
     public IEnumerable<string> Backlog => _open.Where(queue => queue.Count > 0).Select(queue => queue.Peek().Lack ?? "a client is busy");
 
     /// <summary>Whether the world cannot settle until the operator takes the next step.</summary>
-    public bool AwaitsOperator => AwaitsFounders || world.Nodes.Any(IsTooOld);
+    public bool AwaitsOperator => AwaitsFounders || AwaitsQuorum || world.Nodes.Any(IsTooOld);
 
     /// <summary>Whether the network cannot be founded until the operator starts a validator.</summary>
     private bool AwaitsFounders => world.Experiment.Simulation.Founding && world.Recorder.Commits.Committed == LogIndex.Zero
         && world.Experiment.FirstVoters.Any(voter => !world.Find(voter).IsUp && !_started.Contains(voter));
+
+    /// <summary>Whether so many validators are down that nothing can be committed until the operator starts them.</summary>
+    private bool AwaitsQuorum => world.Recorder.Members is var members
+        && members.Counted.Count(voter => world.Find(voter).IsUp) < members.Quorum
+        && members.Counted.Select(world.Find).Any(node => !node.IsUp && world.Faults.MayRun(node) && !_started.Contains(node.Id));
 
     /// <summary>Takes the next step in a world that has settled. Returns false if none is left.</summary>
     public bool TakeStep()
