@@ -59,6 +59,8 @@ internal static class FuzzMutants
         new("an archive without its catalog takes its ages from the times of its files", "engine/Worlds/Storage",
             new Edit("Archives/ArchiveLog.cs", "TakeConfirmedAges(present, now, notes);",
                 "if (HasUnknownAges) _catalog = _catalog with { Ages = EstimateAges(present.Within(0, _spans.LastSegment), now) };")),
+        OfNode("a relay tells its children an index that only its own folder has",
+            new Edit("Streaming/Subscription.cs", "LogIndex.Min(Reported, _reportedMax);", "Reported;")),
         .. StorageMutants.All,
         .. PeerMutants.All,
         .. CallMutants.All,

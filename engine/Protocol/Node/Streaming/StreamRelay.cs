@@ -52,13 +52,14 @@ internal sealed class StreamRelay(NodeSettings settings, NodePorts ports, NodeLi
     /// <summary>Starts or ends the subscription of a child.</summary>
     /// <param name="node">The child.</param>
     /// <param name="subscription">What it asks for.</param>
-    /// <param name="isFed">Whether this observer receives the stream. If not, it stays silent, so that the child looks elsewhere.</param>
-    public void OnSubscribe(NodeId node, StreamSubscribe subscription, bool isFed)
+    /// <param name="known">The last index that the validator reported; null if this observer does not receive the stream. It then stays
+    /// silent, so that the child looks elsewhere.</param>
+    public void OnSubscribe(NodeId node, StreamSubscribe subscription, LogIndex? known)
     {
         int place = settings.Children.IndexOf(node);
         _children[place] = subscription.Content == settings.Follow ? new Child(subscription) : null;
-        if (isFed)
-            SendIndex(node, _last);
+        if (known is { } reported)
+            SendIndex(node, LogIndex.Min(_last, reported));
         Serve(place);
     }
 

@@ -125,7 +125,7 @@ internal sealed class StreamSubscriberActor : UntypedActor
                 PassOnCredit(LogIndex.Min(credit.Applied, _completed));
                 break;
             case StreamSubscribe subscribe:
-                _relay?.OnSubscribe(from, subscribe, _subscription.IsFed);
+                _relay?.OnSubscribe(from, subscribe, _subscription.IsFed ? _subscription.Confirmed : null);
                 break;
             case StreamRefused refused:
                 _subscription.OnRefused(from, refused);
@@ -330,7 +330,7 @@ internal sealed class StreamSubscriberActor : UntypedActor
         if (!_restoring)
             CheckPublisher();
         if (_subscription.IsFed)
-            _relay?.KeepAlive(_subscription.Reported);
+            _relay?.KeepAlive(_subscription.Confirmed);
         _checkTimer.Set(CommittedStream.CheckInterval * _settings.Slowdown);
     }
 

@@ -30,6 +30,7 @@ internal sealed class Subscription(NodeSettings settings, IClock clock, NodeLink
     private NodeId _leader;
     private VirtualTime _subscribedAt = clock.Now;
     private VirtualTime _heardAt = clock.Now;
+    private LogIndex _reportedMax;
     private VirtualTime _progressAt;
     private LogIndex _subscribedAfter;
 
@@ -56,6 +57,10 @@ internal sealed class Subscription(NodeSettings settings, IClock clock, NodeLink
 
     /// <summary>The last index that the publisher reported.</summary>
     public LogIndex Reported { get; private set; }
+
+    /// <summary>Like <see cref="Reported"/>, but never beyond what a publisher has said. The node's own folder may be of another history,
+    /// and children take this index as committed.</summary>
+    public LogIndex Confirmed => LogIndex.Min(Reported, _reportedMax);
 
     /// <summary>Whether a publisher was heard recently. It stays true for as long as a change of publisher takes.</summary>
     public bool IsFed => clock.Now - _heardAt < _silence * 2;
@@ -97,6 +102,7 @@ internal sealed class Subscription(NodeSettings settings, IClock clock, NodeLink
         if (from == Publisher)
         {
             (_heardAt, Reported, _silent) = (clock.Now, reported, NodeId.None);
+            _reportedMax = LogIndex.Max(_reportedMax, reported);
             _wasAnswered = _hearsPublisher = true;
             _patience = reported <= Received ? 1 : _patience;
             return true;

@@ -29,6 +29,8 @@ internal sealed class ForeignNode(SimulatedNode node, FullDetail world, VirtualA
     private readonly LogIndex _last = LogIndex.Max(((StoresOnFiles)node.Stores).Trail!.Head.Index, node.Stores.State.Recover()!.Applied);
     private bool _hasTakenEntries;
 
+    private bool ComparesHistories => world.Experiment.Live.ProtocolVersion is null or >= ProtocolVersions.WithHistories;
+
     /// <summary>Runs the same network with other transactions, and returns the disks of the nodes that are to get a foreign folder. A node
     /// that has stored no batch by then is left out.</summary>
     public static Dictionary<NodeId, MemoryFolder> DisksFor(ExperimentDefinition experiment)
@@ -52,15 +54,15 @@ internal sealed class ForeignNode(SimulatedNode node, FullDetail world, VirtualA
     {
         if (nodeEvent is NodeFailed { Cause: var cause })
         {
-            // A broken invariant is still an error, unless the node tells its operator that the history is the reason.
-            if (node.Peers?.History?.Explains(cause) == true)
+            // A node that compares histories must tell its operator that they are the reason for a broken invariant.
+            if (node.Peers?.History?.Explains(cause) == true || (cause is InvariantException && !ComparesHistories))
                 actors.Expect(cause);
             node.StopSoon();
         }
         if (_hasTakenEntries || nodeEvent is not (Applied or SnapshotRestored))
             return;
         _hasTakenEntries = true;
-        if (world.Experiment.Live.ProtocolVersion is null or >= ProtocolVersions.WithHistories && AllValidatorsDiffer())
+        if (ComparesHistories && AllValidatorsDiffer())
             world.Note($"{Property}: {node.Id} takes entries of the network, although its ledger differs at entry {_last}");
     }
 

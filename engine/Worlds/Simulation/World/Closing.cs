@@ -1,4 +1,5 @@
 using Aurigraph.Experiment.Faults;
+using Aurigraph.Node.Agreement;
 using Aurigraph.Node.Batches;
 using Aurigraph.Node.Intake;
 using Aurigraph.Simulation.Clients;
@@ -41,7 +42,7 @@ internal sealed class Closing(SimulatedWorld world) : IKernelEvent
     /// <summary>Takes the next step in a world that has settled. Returns false if none is left.</summary>
     public bool TakeStep()
     {
-        if (UpgradeLatecomers() || StartStoppedNodes())
+        if (UpgradeOldNodes() || StartStoppedNodes())
             return true;
         if (!_hasSent)
             Send();
@@ -70,11 +71,12 @@ internal sealed class Closing(SimulatedWorld world) : IKernelEvent
             world.Kernel.PostAfter(Interval * world.Experiment.Live.Slowdown, this);
     }
 
-    /// <summary>A new network has moved on to a protocol version without waiting for this node, which has not taken part yet.</summary>
-    private bool IsTooOld(SimulatedNode node) => node.IsUp && world.Full?.Ledger.TakesPart(node.Id) == false
-        && world.Nodes.Any(other => other.Peers?.Agreement?.Range.Oldest > node.NewestVersion);
+    /// <summary>Whether a node's release keeps the calls of the load out, or a new network has moved on without waiting for it.</summary>
+    private bool IsTooOld(SimulatedNode node) => node.IsUp && world.Full is { } full
+        && ((world.Experiment.Workload.Mix is not null && node.NewestVersion < PeerVersions.WithCalls)
+            || (!full.Ledger.TakesPart(node.Id) && world.Nodes.Any(other => other.Peers?.Agreement?.Range.Oldest > node.NewestVersion)));
 
-    private bool UpgradeLatecomers()
+    private bool UpgradeOldNodes()
     {
         SimulatedNode[] refused = [.. world.Nodes.Where(IsTooOld)];
         foreach (SimulatedNode node in refused)
