@@ -16,6 +16,7 @@ internal sealed class LastTransaction(SimulatedNode node, string kind, LedgerAud
 {
     private string? _id;
     private LogIndex? _executedAfter;
+    private int _restarts = node.Restarts;
     private bool _isUnderWay;
     private bool _isFinal;
     private TransferOutcome _outcome;
@@ -38,6 +39,11 @@ internal sealed class LastTransaction(SimulatedNode node, string kind, LedgerAud
     /// <param name="sendDescribed">Sends a transaction without bytes, for a submitter.</param>
     public void Advance(Action<SimulatedNode, ISubmitter> sendDescribed)
     {
+        if (!node.IsUp)
+            return;
+        // A fault on the leader waits for an election, so it may still hit the node, which then forgets the transaction.
+        if (node.Restarts != _restarts && !_isFinal)
+            (_id, _isUnderWay, _restarts) = (null, false, node.Restarts);
         if (_id is not null && node.Door!.StatusOf(_id) is { } status)
             OnStatus(status);
         if (_isUnderWay)

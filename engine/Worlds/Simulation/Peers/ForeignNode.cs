@@ -8,6 +8,7 @@ using Aurigraph.Simulation.Actors;
 using Aurigraph.Simulation.Files;
 using Aurigraph.Simulation.Storage;
 using Aurigraph.Simulation.World;
+using Aurigraph.Storage;
 using Aurigraph.Units;
 
 namespace Aurigraph.Simulation.Peers;
@@ -54,8 +55,7 @@ internal sealed class ForeignNode(SimulatedNode node, FullDetail world, VirtualA
     {
         if (nodeEvent is NodeFailed { Cause: var cause })
         {
-            // A node that compares histories must tell its operator that they are the reason for a broken invariant.
-            if (node.Peers?.History?.Explains(cause) == true || (cause is InvariantException && !ComparesHistories))
+            if (IsRightStop(cause))
                 actors.Expect(cause);
             node.StopSoon();
         }
@@ -65,6 +65,11 @@ internal sealed class ForeignNode(SimulatedNode node, FullDetail world, VirtualA
         if (ComparesHistories && AllValidatorsDiffer())
             world.Note($"{Property}: {node.Id} takes entries of the network, although its ledger differs at entry {_last}");
     }
+
+    /// <summary>A node that compares histories must tell its operator that they are the reason why it stops.</summary>
+    private bool IsRightStop(Exception cause) => cause is InvariantException
+        ? node.Peers?.History?.Explains(cause) == true || !ComparesHistories
+        : cause is StorageException && cause.Message.Contains("another history", StringComparison.Ordinal);
 
     private bool AllValidatorsDiffer() => _trail.Find(_last) is { } own && world.Stores
         .Where(stores => stores.Settings.Node.Role == NodeRole.Validator && stores.Trail is not null)
