@@ -25,8 +25,9 @@ internal static class FindingTable
         fault.
 
         For faults in `engine/Protocol/Consensus`, the trial is [`fuzz --core`](../../docs/guide/debugging.md#fuzzing). For all others,
-        the last column says whether 500 seeds of `fuzz` find the fault in the whole simulated network. Faults at the end of the table have
-        no other trial. For each of them, the folder `Scenarios` has a scenario that shows it, and the tests replay that.
+        the last column says whether 500 seeds of `fuzz` find the fault in the whole simulated network. It is empty if the present draws
+        have not been tried; `AURIGRAPH_FUZZ_FAULTS=500` tries them. Faults at the end of the table have no other trial.
+        For each of them, the folder `Scenarios` has a scenario that shows it, and the tests replay that.
 
         These faults were chosen by hand. [Mutants that a tool makes](mutants.md) are a fairer measure of `fuzz`.
 

@@ -44,13 +44,13 @@ internal static class SimulationKeys
         "With `detail: full`: whether the validators start with empty disks and found the network, as real ones do. A node with a " +
         "`crash` at 0s and without `restartAfter` then does not run until a `restart` starts it.")
     {
-        DefaultNote = "false",
+        DefaultNote = "`false`",
     };
     public static readonly Key<bool> Closing = new("closing", new SwitchShape(),
         "With `safety.liveness: on`: whether the run waits for the end of the last fault, starts the nodes that are still down, and " +
         "sends a transaction of each kind to each admitting node. All of them must get their outcomes. `fuzz` sets this key.")
     {
-        DefaultNote = "false",
+        DefaultNote = "`false`",
     };
 
     public static readonly GroupShape Group =
@@ -63,7 +63,7 @@ internal static class SimulationKeys
             SegmentSize = group.GetOr(SegmentSize, SimulationSettings.Default.SegmentSize),
             Irregular = group.GetOr(Irregular, 0),
             ChangedCalls = group.Has(ChangedCalls) ? group.Get(ChangedCalls) : null,
-            Constants = group.Has(Constants)
+            Constants = group.Has(Constants) && group.Get(Constants).Count > 0
                 ? new NodeConstants([.. group.Get(Constants).Select(item => item.Value)]) : NodeConstants.Usual,
             Founding = group.GetOr(Founding, false),
             Closing = group.GetOr(Closing, false),
