@@ -1,6 +1,7 @@
 using System.Diagnostics;
 using System.Text.Json.Nodes;
 using Aurigraph.Applications;
+using Aurigraph.Runs.Tests;
 using Bank;
 
 namespace Aurigraph.CommandLine.Tests.Hosting;
@@ -31,7 +32,14 @@ public sealed class OtherProcessTests
     private static async Task<(int ExitCode, JsonNode Result)> FuzzAsync(IApplication application)
     {
         string[] arguments = [ApplicationProgram.Path, ApplicationProgram.ArgumentFor(application), "fuzz", "--seeds", "1", "--json"];
-        using Process process = Process.Start(new ProcessStartInfo("dotnet", arguments) { RedirectStandardOutput = true, UseShellExecute = false })!;
+        // Other tests move this process into folders that they then delete, so the program needs a folder of its own.
+        using var folder = new ScenarioFolder();
+        using Process process = Process.Start(new ProcessStartInfo("dotnet", arguments)
+        {
+            WorkingDirectory = folder.Path,
+            RedirectStandardOutput = true,
+            UseShellExecute = false,
+        })!;
         string output = await process.StandardOutput.ReadToEndAsync();
         await process.WaitForExitAsync();
         return (process.ExitCode, JsonNode.Parse(output)!);
