@@ -8,7 +8,8 @@ public sealed class FeatureSpaceTests
     [InlineData(1)]
     [InlineData(2_600_052)]
     public void As_many_consecutive_seeds_as_there_are_pairs_have_every_pair(int first) =>
-        Assert.All([FeatureSpace.Simulated, FeatureSpace.OfApplications], space => Assert.Empty(space.NeverMetIn(Seeds(first, space.Pairs))));
+        Assert.All([FeatureSpace.Simulated, FeatureSpace.OfApplications],
+            space => Assert.Empty(space.NeverMetIn(Seeds(first, space.Pairs))));
 
     [Fact]
     public void A_short_campaign_names_the_pairs_that_it_has_left_out()

@@ -62,7 +62,8 @@ public sealed class OperatorTests
     [InlineData("simulation.constants=[trailEntries]", "such as `trailEntries=16`")]
     [InlineData("safety.liveness=off", "simulation.closing")]
     public void A_wrong_key_gets_an_error_with_a_remedy(string change, string error) =>
-        Assert.Contains(error, Assert.Single(ScenarioReader.ReadText(Network, "operated.yaml", [change]).Errors).ToString(), StringComparison.Ordinal);
+        Assert.Contains(error, Assert.Single(ScenarioReader.ReadText(Network, "operated.yaml", [change]).Errors).ToString(),
+            StringComparison.Ordinal);
 
     private static SeedRun Run(string faults, params string[] changes) =>
         SeedRun.Execute(1, ScenarioReader.ReadText(Network + faults, "operated.yaml", changes), CancellationToken.None);

@@ -29,7 +29,7 @@ internal static class FindingTable
         have not been tried; `AURIGRAPH_FUZZ_FAULTS=500` tries them. Faults at the end of the table have no other trial.
         For each of them, the folder `Scenarios` has a scenario that shows it, and the tests replay that.
 
-        These faults were chosen by hand. [Mutants that a tool makes](mutants.md) are a fairer measure of `fuzz`.
+        We chose these faults ourselves. [Mutants that a tool makes](mutants.md) are a fairer measure of `fuzz`.
 
         "The node's own invariant" means that a node detected the fault and stopped before any other node could see its effect.
 

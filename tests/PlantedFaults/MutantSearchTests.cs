@@ -9,7 +9,8 @@ public sealed class MutantSearchTests
     [Fact]
     public void Only_mutants_that_fail_alone_are_found()
     {
-        MutantSearch search = Searched((seed, on) => on.Contains(7) || (seed == 3 && on.Contains(90)) || (on.Contains(1) && on.Contains(2)));
+        MutantSearch search =
+            Searched((seed, on) => on.Contains(7) || (seed == 3 && on.Contains(90)) || (on.Contains(1) && on.Contains(2)));
 
         Assert.Equal([7, 90], search.Found.Keys.Select(mutant => mutant.Number).Order());
         Assert.Equal(3UL, search.Found[Mutants[90]].Seed);

@@ -23,7 +23,8 @@ internal sealed class Fees : IApplication
 
     public bool Execute(Transaction transaction, AccountValues values)
     {
-        values[transaction.Writes[0]] -= Percents.Values.Aggregate(transaction.Number(0), (price, percent) => price + (price * percent / 100));
+        values[transaction.Writes[0]] -=
+            Percents.Values.Aggregate(transaction.Number(0), (price, percent) => price + (price * percent / 100));
         return true;
     }
 

@@ -16,7 +16,8 @@ public sealed class OtherProcessTests
 
         Assert.Equal(4, exitCode);
         JsonNode failure = Assert.Single(result["failures"]!.AsArray())!;
-        Assert.Matches(@"^application: generated call \d+, `purchase` \(signed by .* in one process, but leaves", (string)failure["message"]!);
+        Assert.Matches(@"^application: generated call \d+, `purchase` \(signed by .* in one process, but leaves",
+            (string)failure["message"]!);
         Assert.Empty(failure["seeds"]!.AsArray());
     }
 

@@ -35,7 +35,8 @@ internal sealed class MutationSites(SemanticModel model)
     public bool CanSwap(StatementSyntax first, StatementSyntax second)
     {
         StatementSyntax[] both = [first, second];
-        if (!both.All(statement => statement is ExpressionStatementSyntax or IfStatementSyntax && !Declares(statement) && CanDrop(statement)))
+        if (!both.All(statement =>
+            statement is ExpressionStatementSyntax or IfStatementSyntax && !Declares(statement) && CanDrop(statement)))
             return false;
         return both.All(statement => statement.DescendantNodes().OfType<InvocationExpressionSyntax>().Any())
             || NamesIn(first).Intersect(NamesIn(second), StringComparer.Ordinal).Any();
@@ -53,13 +54,16 @@ internal sealed class MutationSites(SemanticModel model)
     /// <summary>The expression with another bound, sign or extreme, and a name for that change; null if it has none.</summary>
     public (ExpressionSyntax Other, string Change)? Opposite(ExpressionSyntax expression)
     {
-        if (expression is InvocationExpressionSyntax { ArgumentList.Arguments.Count: 2, Expression: MemberAccessExpressionSyntax called } call
+        if (expression is
+            InvocationExpressionSyntax { ArgumentList.Arguments.Count: 2, Expression: MemberAccessExpressionSyntax called } call
             && called.Name.Identifier.Text is "Min" or "Max" && !Declares(call))
         {
             string other = called.Name.Identifier.Text == "Min" ? "Max" : "Min";
-            return HasMember(called.Expression, other) ? (call.WithExpression(called.WithName(IdentifierName(other))), $"with {other}") : null;
+            return HasMember(called.Expression, other)
+                ? (call.WithExpression(called.WithName(IdentifierName(other))), $"with {other}") : null;
         }
-        if (expression is not BinaryExpressionSyntax binary || !Opposites.TryGetValue(binary.Kind(), out SyntaxKind kind) || Declares(binary))
+        if (expression is not BinaryExpressionSyntax binary || !Opposites.TryGetValue(binary.Kind(), out SyntaxKind kind)
+            || Declares(binary))
             return null;
         if (kind is AddExpression or SubtractExpression && !(IsNumber(binary.Left) && IsNumber(binary.Right)))
             return null;

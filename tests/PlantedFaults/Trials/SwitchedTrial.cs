@@ -12,12 +12,13 @@ internal static class SwitchedTrial
     [ThreadStatic]
     private static (ulong Seed, ScenarioReading Scenario)? _last;
 
-    /// <summary>Runs a seed on this thread. The other parameters are those of <see cref="Switches"/>.</summary>
+    /// <summary>Runs a seed on this thread. <see cref="Switches"/> describes the other parameters.</summary>
     /// <returns>What went wrong first, or null; and how often a switch was asked.</returns>
     public static (string?, long) Run(ulong seed, bool[] on, bool[] reached, long stepsMax)
     {
         // Akka finds the scheduler, dispatcher and mailbox by name.
-        using AssemblyLoadContext.ContextualReflectionScope scope = AssemblyLoadContext.EnterContextualReflection(typeof(Switches).Assembly);
+        using AssemblyLoadContext.ContextualReflectionScope scope =
+            AssemblyLoadContext.EnterContextualReflection(typeof(Switches).Assembly);
         if (_last?.Seed != seed)
             _last = (seed, RandomScenario.Read(seed));
         ScenarioReading scenario = _last!.Value.Scenario;

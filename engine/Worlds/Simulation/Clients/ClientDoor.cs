@@ -49,7 +49,7 @@ internal sealed class ClientDoor : INodeProbe, IClock
     /// <summary>Whether the node has died.</summary>
     public bool IsClosed { get; private set; }
 
-    /// <summary>Whether the node's ledger is known to be that of the network. Otherwise it takes no transaction.</summary>
+    /// <summary>Whether the node knows that it has the network's ledger. Otherwise it takes no transaction.</summary>
     public bool IsServing => !IsClosed && !_node.IsForeign && _node.Peers!.History!.Obstacle is null;
 
     /// <inheritdoc/>
