@@ -28,6 +28,16 @@ public sealed class DurableSequencesTests
     }
 
     [Fact]
+    public void It_does_not_grow_on_a_node_that_has_missed_the_first_bodies()
+    {
+        var durable = new DurableSequences();
+        for (long sequence = 500; sequence < 10_000; sequence++)
+            durable.Add(Id(sequence));
+        Assert.Equal(1, durable.RunCount);
+        Assert.False(durable.Contains(Id(499)));
+    }
+
+    [Fact]
     [Trait("Category", "property")]
     public void It_behaves_like_a_set_under_arbitrary_use() =>
         Gen.Select(Gen.Bool, Gen.Select(Gen.Long[1, 6], Gen.Long[1, 3], Id)).Array[0, 60].Sample(steps =>

@@ -1,0 +1,16 @@
+namespace Aurigraph.Units;
+
+/// <summary>Says how much a field of a node may hold while its network has nothing to do. At the end of each seed, <c>fuzz</c> requires
+/// every list, queue, set and dictionary to be empty unless it has this attribute or is keyed by nodes, so that it finds leaks. It looks at
+/// a counter or an array only if that has the attribute.</summary>
+/// <param name="most">The largest count, length or value; not negative.</param>
+[AttributeUsage(AttributeTargets.Field)]
+public sealed class KeptAtRestAttribute(int most = int.MaxValue) : Attribute
+{
+    /// <summary>The largest count, length or value. By default there is none, because a seed is too short to reach the field's
+    /// bound.</summary>
+    public int Most => most;
+
+    /// <summary>Whether the field may hold one more item for each entry of the node's log.</summary>
+    public bool PerEntry { get; init; }
+}
