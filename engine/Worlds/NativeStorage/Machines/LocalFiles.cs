@@ -88,7 +88,15 @@ internal sealed class LocalFiles : IFileSystem
             set => RandomAccess.SetLength(file, value);
         }
 
-        public int Read(Span<byte> bytes, long offset) => RandomAccess.Read(file, bytes, offset);
+        /// <summary>The system may return fewer bytes, for example those before a bad sector. That must not look like the end of the
+        /// file.</summary>
+        public int Read(Span<byte> bytes, long offset)
+        {
+            int done = 0;
+            while (done < bytes.Length && RandomAccess.Read(file, bytes[done..], offset + done) is > 0 and int read)
+                done += read;
+            return done;
+        }
 
         public void Write(ReadOnlySpan<byte> bytes, long offset) => RandomAccess.Write(file, bytes, offset);
 

@@ -36,11 +36,7 @@ internal sealed record ArchiveRecord(LogEntry Entry, HashLink? Link, ContentAddr
     private static byte[] Bytes(Segment segment, long offset, int count)
     {
         byte[] bytes = new byte[count];
-        for (int read = 0; read < count;)
-        {
-            int more = segment.File.Read(bytes.AsSpan(read), offset + read);
-            read += more > 0 ? more : throw new CorruptStoreException(segment.Path, offset, "the segment ends within a record");
-        }
-        return bytes;
+        return segment.File.Read(bytes, offset) == count
+            ? bytes : throw new CorruptStoreException(segment.Path, offset, "the segment ends within a record");
     }
 }

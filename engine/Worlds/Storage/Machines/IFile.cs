@@ -8,7 +8,7 @@ public interface IFile : IDisposable
     long Length { get; set; }
 
     /// <summary>Reads from an offset.</summary>
-    /// <returns>How many bytes were read. That may be fewer than fit, but is 0 only at the end of the file.</returns>
+    /// <returns>How many bytes were read. They are fewer than fit only at the end of the file.</returns>
     int Read(Span<byte> bytes, long offset);
 
     /// <summary>Writes at an offset. A write that fails may have written a part.</summary>

@@ -46,9 +46,7 @@ public readonly record struct StorePath(IStoreMachine Machine, string Text)
             return [];
         using IFile file = Open(FileUse.Scan);
         byte[] bytes = new byte[length];
-        int done = 0;
-        while (done < bytes.Length && file.Read(bytes.AsSpan(done), done) is > 0 and int read)
-            done += read;
+        int done = file.Read(bytes, 0);
         return done == bytes.Length ? bytes : bytes[..done];
     }
 

@@ -17,15 +17,7 @@ internal readonly record struct ContentAddress(long Segment, long Offset, int Le
     public byte[] Read(IFile file, string path)
     {
         byte[] content = GC.AllocateUninitializedArray<byte>(Length);
-        int read = 0;
-        while (read < content.Length)
-        {
-            int more = file.Read(content.AsSpan(read), Offset + read);
-            if (more == 0)
-                break;
-            read += more;
-        }
-        if (read < content.Length || Crc32C.Of(content) != Crc)
+        if (file.Read(content, Offset) < content.Length || Crc32C.Of(content) != Crc)
             throw new CorruptStoreException(path, Offset, $"a content of {Length} bytes is damaged");
         return content;
     }

@@ -42,12 +42,9 @@ internal static class Durable
         {
             long piece = at - (at % pieceBytes);
             Span<byte> bytes = buffer.AsSpan(0, (int)(Math.Min(piece + pieceBytes, until) - at));
-            for (int done = 0, read; done < bytes.Length; done += read)
-            {
-                read = file.Read(bytes[done..], at + done);
-                if (read == 0)
-                    throw new EndOfStreamException($"The file ends at {at + done}, not at {until}.");
-            }
+            int read = file.Read(bytes, at);
+            if (read < bytes.Length)
+                throw new EndOfStreamException($"The file ends at {at + read}, not at {until}.");
             // A page whose write has failed may also be wrong about its block on the disk. A new page looks that up again.
             file.Uncache(piece, pieceBytes);
             file.Write(bytes, at);

@@ -73,12 +73,9 @@ internal sealed class AccountFile : IDisposable
         int length = (int)Math.Min(_blockBytes, Length - (block * _blockBytes));
         long at = block * _block.Length;
         Span<byte> stored = _block.AsSpan(0, length + sizeof(uint));
-        for (int done = 0, read; done < stored.Length; done += read)
-        {
-            read = _file.Read(stored[done..], at + done);
-            if (read == 0)
-                throw new CorruptStoreException(_path, at + done, "the state store is damaged: the file with its accounts ends too early");
-        }
+        int read = _file.Read(stored, at);
+        if (read < stored.Length)
+            throw new CorruptStoreException(_path, at + read, "the state store is damaged: the file with its accounts ends too early");
         if (BinaryPrimitives.ReadUInt32LittleEndian(stored[length..]) != ChecksumOf(_mark, block, stored[..length]))
             throw new CorruptStoreException(_path, at, "the state store is damaged: a block of accounts does not match its checksum");
         return stored[..length];
