@@ -105,4 +105,7 @@ public enum NodeConstant
 
     /// <summary>How long the first calls wait for the network to agree on a protocol version.</summary>
     VersionWaitMs,
+
+    /// <summary>The room for changes of the state that are not on disk yet.</summary>
+    StateBufferBytes,
 }

@@ -12,6 +12,7 @@ namespace Aurigraph.Consensus;
 /// immutable and may be kept. The core accepts inputs while the output is being processed.</remarks>
 public sealed class CoreOutput
 {
+    [field: KeptAtRest]
     internal List<ProtocolMessage> MessageList { get; set; } = [];
 
     internal List<LogEntry> CommittedList { get; } = [];

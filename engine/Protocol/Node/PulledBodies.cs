@@ -11,8 +11,12 @@ namespace Aurigraph.Node;
 internal sealed class PulledBodies(NodeLink link, NodeId asker)
 {
     // Each body with the position of its last byte among all bulk bytes sent to the validator. The connection's buffer bounds them.
+    [KeptAtRest]
     private readonly Queue<(BatchReference Reference, long End)> _underWay = new();
+
+    [KeptAtRest]
     private readonly HashSet<BatchId> _ids = [];
+
     private long _bytes;
 
     /// <summary>Returns the bytes of the bodies that are still on their way.</summary>

@@ -36,6 +36,10 @@ public sealed record OrderingSettings
     /// <summary>The constants that a simulation has lowered.</summary>
     public NodeConstants Constants { get; init; } = NodeConstants.Usual;
 
+    /// <summary>The most requests for bodies that a validator keeps for one other validator. It drops further ones, which then cost a
+    /// whole timeout, so no validator has more requests open.</summary>
+    public static int PullsMaxOf(NodeConstants constants) => constants.Of(NodeConstant.PulledBodies, 16_384);
+
     /// <summary>A body of at most this size is written together with its entry; 0 if every body gets a write of its own.</summary>
     public ByteCount SmallBody { get; init; }
 

@@ -34,11 +34,7 @@ public static class RandomScenario
         swarm.Always("schema", "aurigraph.sim/1");
         swarm.Always("name", $"seed-{seed}");
         swarm.Always("seed", seed);
-        if (application is not null)
-        {
-            swarm.Always("application", application);
-            swarm.Always("simulation.changedCalls", 0, 0.05, 0.2, 0.5, 0.5);
-        }
+        DrawnApplication.Draw(swarm, outline, application);
         swarm.Always("warmup", "0s");
         swarm.Always("duration", $"{outline.LoadMs}ms");
         // Long enough to work off the backlog of the slowest settings. Healthy runs end much earlier.

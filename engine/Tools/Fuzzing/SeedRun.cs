@@ -1,4 +1,4 @@
-using Aurigraph.Applications.Mixes;
+using Aurigraph.Applications;
 using Aurigraph.Experiment;
 using Aurigraph.Scenarios;
 using Aurigraph.Simulation;
@@ -32,7 +32,7 @@ public sealed record SeedRun(ulong Seed, string Scenario, Finding? Finding, Cove
 
     internal static SeedRun Execute(SeedJob job, CancellationToken cancellation)
     {
-        if (job.Experiment.Application is not { } application)
+        if (job.Experiment.Application is not { } application || application is TrialTokens)
             return Judge(job, cancellation, cancellation);
         using var stop = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
         using var guard = new CallGuard(stop.Cancel);
@@ -41,6 +41,12 @@ public sealed record SeedRun(ulong Seed, string Scenario, Finding? Finding, Cove
         // Whatever else went wrong after the guard had ended a call may be its consequence.
         return run with { Finding = guard.Finding ?? run.Finding };
     }
+
+    private static ApplicationCalls CallsOf(SeedJob job, CheckedRun run) =>
+        new([.. run.Outcomes.Where(counts => job.Experiment.Workload.Mix!.Has(counts.Kind))], run.ApplicationFailure, job.Seed)
+        {
+            Changed = run.ChangedCalls,
+        };
 
     /// <summary>Runs the job until <paramref name="stop"/>, and throws only for <paramref name="cancellation"/>.</summary>
     private static SeedRun Judge(SeedJob job, CancellationToken stop, CancellationToken cancellation)
@@ -51,14 +57,10 @@ public sealed record SeedRun(ulong Seed, string Scenario, Finding? Finding, Cove
             CheckedRun run = SimulationRun.Examine(job.Experiment, coverage, stop);
             cancellation.ThrowIfCancellationRequested();
             Finding? finding = run.Violations is [var first, ..] ? new Finding(first) : null;
-            TransactionMix? own = job.Experiment.Application is null ? null : job.Experiment.Workload.Mix;
             return new SeedRun(job.Seed, job.Scenario, finding, coverage, run.Length.Seconds)
             {
                 LongestWait = run.LongestWait,
-                Calls = new([.. run.Outcomes.Where(counts => own?.Has(counts.Kind) == true)], run.ApplicationFailure, job.Seed)
-                {
-                    Changed = run.ChangedCalls,
-                },
+                Calls = job.Experiment.Application is null or TrialTokens ? ApplicationCalls.None : CallsOf(job, run),
             };
         }
         catch (Exception error) when (error is not OperationCanceledException)

@@ -81,7 +81,7 @@ public sealed class NodeSettingsBuilder
         Schedule = _experiment.Schedule,
         Mix = _experiment.Workload.Mix,
         Follow = container.Role == NodeRole.Slim ? container.Follow : StreamContent.Full,
-        StateBuffer = ProcessBudget.StateBufferOf(_experiment, container),
+        StateBuffer = new(_constants.Of(NodeConstant.StateBufferBytes, ProcessBudget.StateBufferOf(_experiment, container).Bytes)),
         StateBytesPerTransaction = _experiment.StateBytesPerTransaction,
         StreamWindow = LoadWindows.OfStream(_experiment, container),
         StateSize = whole is null ? _experiment.Storage.DataSize : new ByteCount(whole.Bytes),

@@ -24,11 +24,12 @@ internal static class ApplicationBuilder
     /// <param name="context">Receives the error.</param>
     public static ExperimentDefinition AddTo(ExperimentDefinition experiment, KeyValues root, ReadContext context)
     {
-        if (root.GetOr(ScenarioKeys.Application, Payments.OwnName) == Payments.OwnName)
+        string name = root.GetOr(ScenarioKeys.Application, Payments.OwnName)!;
+        if (name == Payments.OwnName)
             return experiment;
         try
         {
-            return With(HostedApplication.Current!, experiment, root.Get(ScenarioKeys.Costs)) with
+            return With(HostedApplication.Named(name)!, experiment, root.Get(ScenarioKeys.Costs)) with
             {
                 Schedule = ExecutionKeys.Schedule(root.GetOr(ScenarioKeys.Execution, null)),
             };

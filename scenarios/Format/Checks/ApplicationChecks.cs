@@ -15,7 +15,7 @@ internal static class ApplicationChecks
         HostedApplication? hosted = HostedApplication.Current;
         if (!root.TryGet(ScenarioKeys.Application, out string? name) || (name == Payments.OwnName && hosted?.Code.Name != name))
             return;
-        IReadOnlyList<string> problems = ProblemsOf(name, hosted);
+        IReadOnlyList<string> problems = ProblemsOf(name, HostedApplication.Named(name) ?? hosted);
         foreach (string problem in problems)
             Refuse(root, problem, context);
         if (problems.Count == 0 && root.TryGet(ScenarioKeys.Workload, out KeyValues? workload) && workload.Readable(MixKeys.Mix).Count > 0)

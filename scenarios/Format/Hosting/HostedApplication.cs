@@ -42,6 +42,11 @@ public sealed class HostedApplication
     /// <summary>Returns the same instance for the same object, so that each is examined only once.</summary>
     public static HostedApplication Of(IApplication code) => Known.GetValue(code, known => new HostedApplication(known));
 
+    /// <summary>The application that a scenario selects with a name: <see cref="Current"/>, or the one that <c>fuzz</c> brings along.
+    /// Null if neither has that name.</summary>
+    public static HostedApplication? Named(string name) =>
+        Current?.Code.Name == name ? Current : name == TrialTokens.OwnName ? Of(TrialTokens.Newest) : null;
+
     /// <summary>Makes this the <see cref="Current"/> application for some work and the tasks that it starts. Other threads are not
     /// affected, so parallel tests can use different objects with one name.</summary>
     public T During<T>(Func<T> work)

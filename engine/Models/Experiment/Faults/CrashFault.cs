@@ -43,7 +43,8 @@ public sealed record CrashFault(
         FolderPart? repair = fields.Option<FolderPart>("repair", "With `simulation.detail: full`: a part of the data folder that is " +
             "damaged or missing at the restart. An operator then repairs it as the manual says. `segment`, `catalog` and `start` are " +
             "parts of an archive. With `outdated`, a business or slim node gets an older copy of its folder, and with `foreign` a " +
-            "folder with another history. A node that lacks the part simply restarts.");
+            "folder with another history. With `results`, the `application` of a business node gives other results. A node that lacks " +
+            "the part simply restarts.");
         if (repair is not null && restartAfter is null)
             fields.Refuse("repair", "a folder is repaired when its node restarts, but this one stays down; add `restartAfter: 1s`");
         if (repair is not null && disk is not (DiskAfterCrash.Kept or DiskAfterCrash.Torn or DiskAfterCrash.Unsynced))

@@ -35,4 +35,7 @@ public enum FolderPart
 
     /// <summary>The whole folder of a business or slim node has another history than the network.</summary>
     Foreign,
+
+    /// <summary>A business node starts with a program whose application gives other results, so its folder gets other balances.</summary>
+    Results,
 }

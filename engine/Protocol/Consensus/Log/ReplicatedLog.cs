@@ -12,6 +12,7 @@ internal sealed class ReplicatedLog
 
     // Consecutive chunks of ChunkSize entries. The first holds the first entry, the last the last one.
     // A written position is never overwritten.
+    [KeptAtRest]
     private readonly List<LogEntry[]> _chunks = [];
 
     // The position of the first entry within the first chunk.

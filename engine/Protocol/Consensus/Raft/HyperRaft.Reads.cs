@@ -15,6 +15,7 @@ public sealed partial class HyperRaft
 
     // When each round of heartbeats began that no quorum has answered, oldest first. Used only with lease reads. Rounds older than
     // ElectionTimeoutMin are dropped, because they cannot extend the lease.
+    [KeptAtRest(8)]
     private readonly Queue<(long Round, Duration SentAt)> _rounds = new();
 
     // Answers to this member's own reads, for the next Drain.

@@ -13,6 +13,7 @@ public sealed class StreamMap(IReadOnlyList<StreamNode> validators, IReadOnlyLis
 
     private const int OrdersKeptMax = 256;
 
+    [KeptAtRest(OrdersKeptMax)]
     private readonly Dictionary<(NodeId Leader, string Rooms), PublisherOrder> _orders = [];
 
     /// <summary>All validators, in order.</summary>

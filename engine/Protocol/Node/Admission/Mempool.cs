@@ -1,3 +1,5 @@
+using Aurigraph.Units;
+
 namespace Aurigraph.Node.Admission;
 
 /// <summary>Enforces the limits of a node's mempool. A transaction counts from submission until it is final. Pure.</summary>
@@ -10,6 +12,8 @@ public sealed class Mempool(OriginSettings settings)
     private const int Deviations = 6;
 
     private readonly long _capacity = CapacityOf(settings);
+
+    [KeptAtRest(0)]
     private long _bytes;
 
     /// <summary>The number of transactions held.</summary>

@@ -14,6 +14,8 @@ internal sealed class OwnBodies
     public const int Capacity = 1_024;
 
     private readonly Lock _gate = new();
+
+    [KeptAtRest]
     private readonly Dictionary<long, (BatchId Id, BatchDigest Digest, uint Checksum)> _bySlot = [];
 
     /// <summary>Remembers a body, unless it is small.</summary>

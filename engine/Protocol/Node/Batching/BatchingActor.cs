@@ -24,7 +24,10 @@ internal sealed class BatchingActor(NodeSettings settings, NodePorts ports, IAct
     // The open batch.
     private List<TransactionGroup> _groups = [];
     private int _count;
+
+    [KeptAtRest(0)]
     private long _bytes;
+
     private int _underWay;
     private long _closed;
 

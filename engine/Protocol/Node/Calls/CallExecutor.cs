@@ -3,6 +3,7 @@ using Aurigraph.Applications.Mixes;
 using Aurigraph.Node.Ledger;
 using Aurigraph.Node.Ports;
 using Aurigraph.Node.Transactions;
+using Aurigraph.Units;
 
 namespace Aurigraph.Node.Calls;
 
@@ -13,7 +14,10 @@ namespace Aurigraph.Node.Calls;
 internal sealed class CallExecutor(NodeSettings settings, IComputePort compute, CallWatch? watch)
 {
     private readonly IApplication _application = settings.Application ?? new Payments(spend: compute.Spend);
+
+    [KeptAtRest]
     private readonly List<ExecutionLane> _lanes = [];
+
     private readonly ConflictGraph _graph = new();
 
     /// <summary>Executes the transactions that are not left out, and gives the execution their outcomes.</summary>

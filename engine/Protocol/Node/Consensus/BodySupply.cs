@@ -1,3 +1,4 @@
+using Aurigraph.Ordering;
 using Aurigraph.Ordering.Batches;
 using Aurigraph.Units;
 
@@ -14,17 +15,17 @@ internal sealed class BodySupply(Action<BatchReference> find, Func<BatchBody, bo
     /// <summary>Most bytes that are being read or wait for the connection. A larger body goes alone.</summary>
     internal const long AheadBytesMax = 4_000_000;
 
-    /// <summary>Most requests that wait. The validator repeats the others.</summary>
-    internal const int WantedMax = 16_384;
-
     private readonly long _aheadBytesMax = constants?.Of(NodeConstant.PulledAheadBytes, AheadBytesMax) ?? AheadBytesMax;
-    private readonly int _wantedMax = constants?.Of(NodeConstant.PulledBodies, WantedMax) ?? WantedMax;
+    private readonly int _wantedMax = OrderingSettings.PullsMaxOf(constants ?? NodeConstants.Usual);
     private readonly Queue<BatchReference> _wanted = new();
     private readonly Queue<Place> _ahead = new();
 
     // The batches in either queue.
     private readonly HashSet<BatchId> _known = [];
+
+    [KeptAtRest(0)]
     private long _aheadBytes;
+
     private bool _isContinuing;
 
     /// <summary>Takes in a request. A body that is still to be sent is not sent twice.</summary>

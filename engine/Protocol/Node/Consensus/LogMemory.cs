@@ -10,7 +10,9 @@ namespace Aurigraph.Node.Consensus;
 internal sealed class LogMemory(IMemoryPort memory)
 {
     // The bytes charged for each entry from _begin on; 0 for an entry whose memory was refused.
+    [KeptAtRest(0, PerEntry = true)]
     private readonly List<int> _taken = [];
+
     private long _begin;
 
     /// <summary>Charges an entry that was added to the log. First releases the entries that it replaces.</summary>

@@ -28,10 +28,14 @@ internal sealed class OriginWindow
     private readonly bool _sendsToAll;
     private readonly long[] _creditedSequences;
     private readonly Receiver[] _receivers;
+
+    [KeptAtRest(ForgetMin)]
     private readonly Queue<OpenBatch> _unreleased = new();
 
     // Bytes sent up to each sequence, from _firstSequence on.
+    [KeptAtRest(3 * ForgetMin)]
     private readonly List<long> _cumulative = [0];
+
     private long _firstSequence;
     private long _total;
     private long _released;

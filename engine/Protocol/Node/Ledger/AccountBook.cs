@@ -2,6 +2,7 @@ using System.Runtime.CompilerServices;
 using System.Runtime.InteropServices;
 using Aurigraph.Node.Calls;
 using Aurigraph.Node.Transactions;
+using Aurigraph.Units;
 
 namespace Aurigraph.Node.Ledger;
 
@@ -19,6 +20,8 @@ public sealed class AccountBook : IBalanceAccess
     private readonly FreezableWords _words;
     private readonly BatchHeads _heads = new();
     private readonly bool[] _changed;
+
+    [KeptAtRest]
     private readonly List<int> _changedPages = [];
 
     // Keeps the compiler from dropping reads that only fill the cache.

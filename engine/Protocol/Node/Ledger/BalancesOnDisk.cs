@@ -14,7 +14,10 @@ internal sealed class BalancesOnDisk(NodeSettings settings, IBalanceStore store,
 {
     private readonly WorkingBalances _working = new(settings.Accounts!, store.Hash);
     private readonly Queue<(LogIndex Last, BalanceLookup Lookup)> _lookups = new();
+
+    [KeptAtRest(2)]
     private readonly Queue<BalanceChanges> _durable = new();
+
     private readonly int _size = (int)settings.Origin.TransactionBytes;
     private long _begun;
     private long _taken;

@@ -1,6 +1,7 @@
 using System.Runtime.InteropServices;
 using Aurigraph.Node.Calls;
 using Aurigraph.Node.Transactions;
+using Aurigraph.Units;
 
 namespace Aurigraph.Node.Ledger;
 
@@ -12,9 +13,14 @@ namespace Aurigraph.Node.Ledger;
 /// </summary>
 internal sealed class WorkingBalances(AccountSettings settings, ulong hash) : IBalanceAccess
 {
+    [KeptAtRest]
     private readonly Dictionary<long, CachedBalance> _balances = [];
+
     private readonly Queue<DurableCheckpoint> _written = new();
+
+    [KeptAtRest]
     private List<long> _changed = [];
+
     private long[] _lookedUp = [];
     private long _checkpoint = 1;
     private long _durable;

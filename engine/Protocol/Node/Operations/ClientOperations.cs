@@ -16,6 +16,8 @@ internal sealed class ClientOperations(NodeId self, IOrderingCore core, IClientP
     private readonly Duration _patience = Duration.FromSeconds(10) * slowdown;
 
     private readonly SortedDictionary<LogIndex, WaitingWrite> _writes = [];
+
+    [KeptAtRest]
     private readonly SortedDictionary<long, WaitingRead> _reads = [];
 
     // Read numbers are never reused, not even by a later incarnation: the answer to an old read may still be in flight.

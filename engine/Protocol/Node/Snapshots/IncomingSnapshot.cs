@@ -16,6 +16,8 @@ internal sealed class IncomingSnapshot(AccountSettings? accounts, IAccountStagin
     private SnapshotMark? _mark;
     private long _received;
     private long _total;
+
+    [KeptAtRest(0)]
     private byte[] _content = [];
 
     /// <summary>Bytes of a snapshot that have arrived; 0 for another than the one being assembled.</summary>

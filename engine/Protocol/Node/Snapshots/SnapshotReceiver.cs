@@ -15,6 +15,7 @@ namespace Aurigraph.Node.Snapshots;
 /// <param name="owner">The actor that this runs on.</param>
 internal sealed class SnapshotReceiver(IncomingSnapshot snapshot, IStateStore? store, NodeLink link, IActorRef owner)
 {
+    [KeptAtRest(0)]
     private long _waitingBytes;
 
     /// <summary>Size of the largest chunk in bytes.</summary>

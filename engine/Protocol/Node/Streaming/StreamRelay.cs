@@ -13,7 +13,9 @@ internal sealed class StreamRelay(NodeSettings settings, NodePorts ports, NodeLi
     private readonly int _partsMax = settings.Constants.Of(NodeConstant.RelayedParts, PartsMax);
 
     // Without gaps, up to _last.
+    [KeptAtRest]
     private readonly List<StreamPart> _recent = [];
+
     private readonly Child?[] _children = new Child?[settings.Children.Count];
     private LogIndex _last = applied;
     private long _bytes;

@@ -5,7 +5,9 @@ namespace Aurigraph.Node.Streaming;
 /// <summary>Limits the bytes of the committed stream that a subscriber has not credited. Pure.</summary>
 internal sealed class StreamWindow(ByteCount limit)
 {
+    [KeptAtRest]
     private Queue<(LogIndex Last, long Bytes)> _uncredited = new();
+
     private long _bytes;
 
     /// <summary>Whether so many more bytes may be sent. Anything may while too little is outstanding to earn a prompt credit:

@@ -45,6 +45,7 @@ internal sealed class Subscriber(NodeId node, StreamSubscribe subscription, long
     public IReadOnlyList<LogEntry> Pending => _pending;
 
     /// <summary>Bytes collected for the next message.</summary>
+    [field: KeptAtRest(0)]
     public long PendingBytes { get; private set; }
 
     /// <summary>When the first pending entry was known to be committed.</summary>

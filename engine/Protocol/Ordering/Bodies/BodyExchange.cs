@@ -18,7 +18,7 @@ internal sealed class BodyExchange(
     private readonly PushDelay _lateness =
         new(Duration.Max(settings.Heartbeat, Duration.FromMilliseconds(10) * settings.Slowdown), settings.Slowdown);
     private readonly CreditTracker _credits = new(settings.Origins, settings.Window);
-    private readonly PullTracker _pulls = new(settings.Window);
+    private readonly PullTracker _pulls = new(settings.Window, OrderingSettings.PullsMaxOf(settings.Constants));
     private readonly SetTimer _creditLater = new(OrderingTimer.Credits, settings.CreditDelay);
     private readonly NodeMap<VirtualTime> _pushedAt = new();
     private VirtualTime _sweptAt = startedAt;

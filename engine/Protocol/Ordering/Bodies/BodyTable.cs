@@ -6,9 +6,11 @@ namespace Aurigraph.Ordering.Bodies;
 /// <summary>Tracks the bodies of a validator: those in memory and those that are durable.</summary>
 internal sealed class BodyTable(IBodyMemory memory)
 {
+    [KeptAtRest]
     private readonly Dictionary<BatchId, HeldBody> _held = [];
 
     // Held bodies by arrival, oldest first. May contain released ones.
+    [KeptAtRest]
     private readonly Queue<HeldBody> _arrivals = new();
 
     // The next body that each origin may still push.
@@ -19,7 +21,9 @@ internal sealed class BodyTable(IBodyMemory memory)
     private readonly DurableSequences _durable = new();
 
     // Bodies found on disk at the start that may have no reference.
+    [KeptAtRest]
     private readonly HashSet<BatchId> _recovered = [];
+
     private VirtualTime _recoveredAt;
 
     /// <summary>How many bodies are in memory.</summary>

@@ -12,7 +12,10 @@ internal sealed class BodyWrites(OrderingSettings settings, Func<bool> knowsLead
 {
     private readonly WriteBudget _budget = new(settings.Slowdown);
     private readonly Queue<HeldBody> _waiting = new();
+
+    [KeptAtRest(0)]
     private long _bytesUnderWay;
+
     private bool _isDiskSlow;
 
     /// <summary>Has a body written, now or when it is its turn.</summary>

@@ -3,9 +3,11 @@ using Aurigraph.Units;
 
 namespace Aurigraph.Ordering.Bodies;
 
-/// <summary>Tracks requested bodies that have not arrived. Limits the requested bytes and decides when a body may be requested again.
+/// <summary>Tracks requested bodies that have not arrived. Limits the requests and decides when a body may be requested again.
 /// Pure.</summary>
-internal sealed class PullTracker(ByteCount limit)
+/// <param name="limit">The most bytes that are requested at a time.</param>
+/// <param name="countMax">The most bodies that are requested at a time.</param>
+internal sealed class PullTracker(ByteCount limit, int countMax)
 {
     private const int TimesMax = 3;
 
@@ -13,6 +15,7 @@ internal sealed class PullTracker(ByteCount limit)
     private VirtualTime _lastArrivalAt;
 
     /// <summary>Bytes requested and not yet received.</summary>
+    [field: KeptAtRest(0)]
     public long Bytes { get; private set; }
 
     /// <summary>Whether no request is outstanding.</summary>
@@ -22,7 +25,7 @@ internal sealed class PullTracker(ByteCount limit)
     public bool Contains(BatchId id) => _pending.ContainsKey(id);
 
     /// <summary>Whether one more body may be requested: there is room, or nothing else is requested.</summary>
-    public bool CanRequest(BatchReference reference) => Bytes == 0 || Bytes + reference.Bytes <= limit.Bytes;
+    public bool CanRequest(BatchReference reference) => Bytes == 0 || (Bytes + reference.Bytes <= limit.Bytes && _pending.Count < countMax);
 
     /// <summary>Whether a requested body may still arrive. The wait starts anew whenever any requested body arrives.</summary>
     public bool IsPending(BatchId id, VirtualTime now, PushDelay lateness) =>

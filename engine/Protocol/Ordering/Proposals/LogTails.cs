@@ -9,7 +9,9 @@ namespace Aurigraph.Ordering.Proposals;
 /// <param name="entryAt">Reads the log. Called only when new entries replaced old ones.</param>
 internal sealed class LogTails(Func<LogIndex, LogEntry> entryAt)
 {
+    [KeptAtRest]
     private readonly Dictionary<(NodeId Origin, long Incarnation), long> _ended = [];
+
     private NodeMap<(long Incarnation, long Sequence)> _tails = new();
     private LogIndex _last;
     private Term _lastTerm;

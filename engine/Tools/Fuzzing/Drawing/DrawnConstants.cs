@@ -37,6 +37,7 @@ internal static class DrawnConstants
             TrailEntries => [8, 32],
             AccountBlockWords => [64, 64, 192],
             RowCommitBytes or LogBufferBytes or ScanBufferBytes => [37, 101, 1_009],
+            StateBufferBytes => [2_000, 20_000],
             LogBlockBytes => [8, 512],
             RewriteBytes => [4_096, 8_192],
             CheckpointIntervalMs or IdentityIntervalMs => [50, 50, 200],

@@ -11,7 +11,7 @@ internal sealed class DrawnProcedures(Swarm swarm, Outline outline)
     private static readonly string[] Roles = ["validator", "business", "slim"];
 
     /// <summary>Draws entries of <c>faults</c>.</summary>
-    public IEnumerable<string> Draw() => [.. FirstStarts(), .. Members(), .. Upgrade(), .. Repairs()];
+    public IEnumerable<string> Draw() => [.. FirstStarts(), .. Members(), .. Upgrade(), .. Repairs(), .. WrongProgram()];
 
     /// <summary>The containers of a new network come up role by role, and the validators may be restarted meanwhile. Nodes that admit no
     /// transactions may not come until the run closes.</summary>
@@ -73,7 +73,8 @@ internal sealed class DrawnProcedures(Swarm swarm, Outline outline)
     {
         const string Name = "repairs";
         bool canSpareValidator = outline.CanSpareValidator;
-        FolderPart[] parts = [.. Enum.GetValues<FolderPart>().Where(part => outline.Slim.Nodes > 0 || !IsOfArchive(part))];
+        FolderPart[] parts = [.. Enum.GetValues<FolderPart>().Where(part => part != FolderPart.Results)
+            .Where(part => outline.Slim.Nodes > 0 || !IsOfArchive(part))];
         for (int left = outline.Has(Feature.Repairs) ? swarm.Pick(Name, 2, 4, 6) : 0; left > 0; left--)
         {
             // Archives have the most files, and the only data that no validator can give back.
@@ -92,6 +93,16 @@ internal sealed class DrawnProcedures(Swarm swarm, Outline outline)
             yield return $"{{ at: {at}ms, crash: {node}, restartAfter: {swarm.Pick(Name, 1, 30, 200)}ms, " +
                 $"disk: {swarm.Pick(Name, "kept", "unsynced")}, repair: {part.ToString().ToLowerInvariant()} }}";
         }
+    }
+
+    /// <summary>A node gets a build of the application with changed rules, but with the same version.</summary>
+    private IEnumerable<string> WrongProgram()
+    {
+        const string Name = "wrong program";
+        if (!outline.Has(Feature.Repairs) || !outline.Has(Feature.OwnApplication))
+            yield break;
+        yield return $"{{ at: {100 + swarm.Below(Name, outline.LoadMs / 2)}ms, crash: {outline.NodesOf("business")[^1]}, " +
+            "restartAfter: 1ms, repair: results }";
     }
 
     private static bool IsOfArchive(FolderPart part) => part is FolderPart.Segment or FolderPart.Catalog or FolderPart.Start;

@@ -88,6 +88,9 @@ internal enum Feature
     /// <summary>The load is a mix with contracts.</summary>
     Calls,
 
+    /// <summary>Nodes run an application in place of the built-in payments, with an earlier version and skipped calls.</summary>
+    OwnApplication,
+
     /// <summary>Clients use the key-value store.</summary>
     Operations,
 

@@ -22,6 +22,9 @@ internal static class FeatureRules
         (WholeCheckpoints, [BalancesOnDisk]),
         (ValidatorsAdmit, [SlimNodesAdmit]),
 
+        // An application makes the whole load, and needs the newest protocol version.
+        (OwnApplication, [Calls, OlderVersion]),
+
         // No scenario may change the members if clients submit to them.
         (MemberChanges, [ValidatorsAdmit]),
     ];
@@ -33,7 +36,7 @@ internal static class FeatureRules
         Straggler or Flapping or Queries or SlimNodesAdmit => 0.04,
         CutsWhileWriting or Outage or Supermajority or Relays => 0.15,
         OlderVersion or WholeCheckpoints or ValidatorsAdmit or MemberChanges => 0.2,
-        Founding or OrderedNonces or LeaderBodies or Storm or CrowdedBatches or Calls => 0.3,
+        Founding or OrderedNonces or LeaderBodies or Storm or CrowdedBatches or Calls or OwnApplication => 0.3,
         Lag or WrongDates or FullSize or Operations or Repairs => 0.4,
         Archives or DiskFaults or BalancesOnDisk or ShortLog => 0.55,
         Retention or SmallConstants or IrregularTransactions => 0.75,
@@ -48,7 +51,7 @@ internal static class FeatureRules
         Retention => [FullDetail, Archives],
         CutsWhileWriting => [FullDetail, ShortLog],
         Straggler or SmallConstants or IrregularTransactions or Founding or OlderVersion => [FullDetail],
-        DiskFaults or Repairs or WrongDates => [FullDetail],
+        DiskFaults or Repairs or WrongDates or OwnApplication => [FullDetail],
         _ => [],
     };
 

@@ -71,7 +71,7 @@ internal static class JobJson
     private sealed class ApplicationNames : JsonConverter<IApplication>
     {
         public override IApplication Read(ref Utf8JsonReader reader, Type typeToConvert, JsonSerializerOptions options) =>
-            HostedApplication.Current?.Code is { } own && reader.ValueTextEquals(NameOf(own))
+            HostedApplication.Named(reader.GetString()!.Split(' ')[0])?.Code is { } own && reader.ValueTextEquals(NameOf(own))
                 ? own : throw new JsonException($"This program does not have the application {reader.GetString()}.");
 
         public override void Write(Utf8JsonWriter writer, IApplication value, JsonSerializerOptions options) =>

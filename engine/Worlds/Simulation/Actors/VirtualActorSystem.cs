@@ -1,3 +1,4 @@
+using System.Runtime.CompilerServices;
 using Akka.Actor;
 using Akka.Actor.Setup;
 using Akka.Configuration;
@@ -68,6 +69,17 @@ public sealed class VirtualActorSystem : IDisposable
             Halt(child);
         halted.Stop();
     }
+
+    /// <summary>The objects of an actor and of all below it.</summary>
+    internal static IEnumerable<ActorBase> InstancesOf(IActorRef actor)
+    {
+        var parent = (ActorRefWithCell)actor;
+        ActorBase?[] own = [parent.Underlying is ActorCell cell ? InstanceIn(cell) : null];
+        return own.OfType<ActorBase>().Concat(parent.Children.SelectMany(InstancesOf));
+    }
+
+    [UnsafeAccessor(UnsafeAccessorKind.Method, Name = "get_Actor")]
+    private static extern ActorBase? InstanceIn(ActorCell cell);
 
     /// <summary>The exception with which an actor is failing now does not count as an error.</summary>
     internal void Expect(Exception failure) => _watch.Expected = failure;

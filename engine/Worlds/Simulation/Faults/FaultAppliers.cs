@@ -201,21 +201,28 @@ internal sealed class FaultAppliers(FaultDriver driver, SimulatedWorld world) : 
         });
     }
 
-    /// <summary>An operator notices after a while that a node with another history serves nothing, and gives it an empty folder.</summary>
     private void Damage(SimulatedNode node, FolderPart part)
     {
         node.Stores.Damage(part);
-        if (part != FolderPart.Foreign)
-            return;
-        driver.After(ForeignTime * world.Experiment.Live.Slowdown, () =>
+        if (part is FolderPart.Foreign or FolderPart.Results)
+            ReplaceLater(node);
+    }
+
+    /// <summary>An operator notices after a while that a node with another history serves nothing, and gives it an empty folder. A node
+    /// that can find out by itself gets the time for that.</summary>
+    private void ReplaceLater(SimulatedNode node) => driver.After(ForeignTime * world.Experiment.Live.Slowdown, () =>
+    {
+        if (node is { IsForeign: true, IsUp: true } && node.Foreign!.HasYetToStop())
         {
-            if (!node.IsForeign)
-                return;
+            ReplaceLater(node);
+        }
+        else if (node.IsForeign)
+        {
             driver.Crash(node, DiskAfterCrash.Wiped);
             node.Wipe();
             driver.Start([node]);
-        });
-    }
+        }
+    });
 
     private void CutOff(IReadOnlyList<string> gatewayHosts, Duration length)
     {

@@ -36,6 +36,9 @@ internal sealed class ApplicationAudit(ExperimentDefinition experiment, Action<s
     /// <summary>The number of executed calls that a client had changed.</summary>
     public long ChangedCalls { get; private set; }
 
+    /// <summary>The last entry with a call that has thrown; 0 if there is none.</summary>
+    public long LastFailedEntry { get; private set; }
+
     /// <summary>What became of the other calls; null unless clients change calls.</summary>
     public OutcomeTally? GeneratedOutcomes => rude is null ? null : _generated;
 
@@ -100,6 +103,7 @@ internal sealed class ApplicationAudit(ExperimentDefinition experiment, Action<s
             return Check(index, call, change);
         if (_after.Failure is not { } failure)
             return TransferOutcome.Uncovered;
+        LastFailedEntry = index;
         if (change is not null || _hasChangedCallApplied)
             return TransferOutcome.Invalid;
         _failures++;

@@ -1,9 +1,7 @@
-using System.Runtime.ExceptionServices;
 using Aurigraph.Simulation.Files;
 using Aurigraph.Simulation.Recording;
 using Aurigraph.Simulation.Storage;
 using Aurigraph.Storage;
-using Aurigraph.Storage.Folders;
 using Aurigraph.Units;
 
 namespace Aurigraph.Simulation.Ledgers;
@@ -18,16 +16,14 @@ internal sealed class RepairAudit(StoresOnFiles stores, SeededGenerator draws)
 
     private NodeId Node => stores.Settings.Node;
 
-    /// <summary>Returns the violation, if any.</summary>
-    public string? Run() => Repaired() ?? Mistyped();
-
-    /// <summary>The folder must open without the files that the manual says can be moved aside, and keep its whole archive.</summary>
-    private string? Repaired()
+    /// <summary>The folder must open without the files that the manual says can be moved aside, and keep its whole archive. Returns the
+    /// violation, if any.</summary>
+    public string? Run()
     {
         try
         {
-            long end = Open(stores.Settings, MoveAside).ArchiveEnd;
-            return stores.Feed is null || end == Open(stores.Settings, _ => { }).ArchiveEnd ? null
+            long end = EndAfter(MoveAside);
+            return stores.Feed is null || end == EndAfter(_ => { }) ? null
                 : $"{ArchiveAudit.Property}: after a repair, the archive of {Node} would end at entry {end}";
         }
         catch (StorageException refusal)
@@ -46,38 +42,6 @@ internal sealed class RepairAudit(StoresOnFiles stores, SeededGenerator draws)
             archive.Remove("catalog");
     }
 
-    /// <summary>A folder that has recorded its settings must refuse others.</summary>
-    private string? Mistyped()
-    {
-        if (stores.Settings.Ledger is not { } ledger || !stores.Data!.Entries.ContainsKey(SettingsFile))
-            return null;
-        try
-        {
-            LedgerSettings other = ledger with { Accounts = ledger.Accounts with { Count = ledger.Accounts.Count + 1 } };
-            Open(stores.Settings with { Ledger = other }, _ => { });
-            return $"{LedgerAudit.Property}: {Node} would start with another number of accounts than its ledger has";
-        }
-        catch (DataFolderException)
-        {
-            return null;
-        }
-    }
-
-    private NodeStorage Open(NodeStorageSettings settings, Action<MemoryFolder> change)
-    {
-        MemoryFolder copy = stores.CopyDisk();
-        change(stores.DataIn(copy)!);
-        var disk = new MemoryDisk();
-        disk.Restore(copy);
-        disk.Root.SyncAll();
-        SimulatedProcess process = stores.NewProcessOn(disk, draws);
-        try
-        {
-            return StorageProvider.Open(process.At(stores.Folder.Text), settings, ExceptionDispatchInfo.Throw, process.Time);
-        }
-        finally
-        {
-            process.Kill(isInMidWrite: false);
-        }
-    }
+    private long EndAfter(Action<MemoryFolder> change) =>
+        new FolderCopy(stores, draws).Read(stores.Settings, change, storage => storage.ArchiveEnd);
 }

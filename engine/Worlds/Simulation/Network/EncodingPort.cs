@@ -9,7 +9,8 @@ namespace Aurigraph.Simulation.Network;
 /// whatever a frame does not carry is lost.</summary>
 /// <param name="self">The node.</param>
 /// <param name="network">Carries the decoded messages.</param>
-internal sealed class EncodingPort(NodeId self, INetworkPort network) : INetworkPort
+/// <param name="audit">Sees each frame.</param>
+internal sealed class EncodingPort(NodeId self, INetworkPort network, FrameAudit audit) : INetworkPort
 {
     /// <inheritdoc/>
     public SendResult Send(NodeId to, NetworkMessage message, TrafficClass trafficClass) =>
@@ -22,6 +23,7 @@ internal sealed class EncodingPort(NodeId self, INetworkPort network) : INetwork
     {
         var frame = new ArrayBufferWriter<byte>((int)message.WireSize);
         WireCodec.EncodeWhole(self, to, message, frame);
+        audit.OnSent(self, to, message, frame.WrittenMemory);
         return frame.WrittenMemory;
     }
 }

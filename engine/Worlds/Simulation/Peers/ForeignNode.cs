@@ -1,3 +1,5 @@
+using System.Globalization;
+using System.Text.RegularExpressions;
 using Aurigraph.Experiment;
 using Aurigraph.Experiment.Faults;
 using Aurigraph.Node.Agreement;
@@ -13,12 +15,13 @@ using Aurigraph.Units;
 
 namespace Aurigraph.Simulation.Peers;
 
-/// <summary>Watches a node that runs on a folder with another history. It must take none of the network's entries, as far as the trails of
-/// the validators can show the difference. Its events reach no other checker, because they are not about this ledger.</summary>
+/// <summary>Watches a node that runs on a folder with another history, or gets other results. As far as the trails of the validators can
+/// show the difference, it must build on none of the network's entries, must stop, and must say where its results began to differ. Its
+/// events reach no other checker, because they are not about this ledger.</summary>
 /// <param name="node">The node, whose stores are open.</param>
 /// <param name="world">Has the stores of the validators, and takes violations.</param>
 /// <param name="actors">Runs the node's actors.</param>
-internal sealed class ForeignNode(SimulatedNode node, FullDetail world, VirtualActorSystem actors) : INodeProbe
+internal sealed partial class ForeignNode(SimulatedNode node, FullDetail world, VirtualActorSystem actors) : INodeProbe
 {
     /// <summary>The name of the property.</summary>
     public const string Property = "history";
@@ -26,9 +29,21 @@ internal sealed class ForeignNode(SimulatedNode node, FullDetail world, VirtualA
     /// <summary>Long enough for a checkpoint, and for a trail on disk.</summary>
     private static readonly Duration OtherHistory = Duration.FromMilliseconds(1_100);
 
+    /// <summary>How often in a row the operator may find the node running, although it could know better.</summary>
+    private const int LooksMax = 5;
+
     private readonly LedgerTrail _trail = ((StoresOnFiles)node.Stores).Trail!;
-    private readonly LogIndex _last = LogIndex.Max(((StoresOnFiles)node.Stores).Trail!.Head.Index, node.Stores.State.Recover()!.Applied);
+    private readonly LogIndex _last =
+        LogIndex.Max(((StoresOnFiles)node.Stores).Trail!.Head.Index, node.Stores.State.Recover()?.Applied ?? LogIndex.Zero);
+
+    // For each entry that this incarnation has executed: whether it got other balances than the plain model.
+    private readonly Dictionary<long, bool> _differs = [];
     private bool _hasTakenEntries;
+    private int _looks;
+
+    private bool HasChangedRules => ((StoresOnFiles)node.Stores).HasChangedRules;
+
+    private IEnumerable<StoresOnFiles> Validators => world.Stores.Where(stores => stores.Settings.Node.Role == NodeRole.Validator);
 
     private bool ComparesHistories => world.Experiment.Live.ProtocolVersion is null or >= ProtocolVersions.WithHistories;
 
@@ -59,19 +74,50 @@ internal sealed class ForeignNode(SimulatedNode node, FullDetail world, VirtualA
                 actors.Expect(cause);
             node.StopSoon();
         }
-        if (_hasTakenEntries || nodeEvent is not (Applied or SnapshotRestored))
+        if (nodeEvent is BalancesChanged changed && world.Ledger.Entries.ElementAtOrDefault((int)changed.Index.Value) is { } facts)
+            _differs[changed.Index.Value] = facts.Hash != changed.BalancesHash;
+        if (HasChangedRules || _hasTakenEntries || nodeEvent is not (Applied or SnapshotRestored))
             return;
         _hasTakenEntries = true;
         if (ComparesHistories && AllValidatorsDiffer())
             world.Note($"{Property}: {node.Id} takes entries of the network, although its ledger differs at entry {_last}");
     }
 
+    /// <summary>The operator looks at the running node. Returns whether it should stop by itself, and may still take its time.</summary>
+    public bool HasYetToStop()
+    {
+        LedgerPoint head = _trail.Head;
+        int witnesses = Validators.Count(validator => node.Lanes!.VersionOf(validator.Settings.Node, TrafficClass.Control) > 0
+            && validator.Trail?.Find(head.Index) is { } theirs && theirs.Contradicts(head));
+        if (!ComparesHistories || witnesses <= Validators.Count() / 2)
+            return false;
+        if (++_looks == LooksMax)
+            world.Note($"{Property}: {node.Id} does not stop, although most validators have another ledger at entry {head.Index}");
+        return _looks < LooksMax;
+    }
+
+    /// <summary>The node has found that it differs from its network, and stops.</summary>
+    public void OnRefusal(Exception refusal)
+    {
+        node.StopSoon();
+        if (NamedEntry().Match(refusal.Message) is not { Success: true } match)
+            return;
+        long named = long.Parse(match.Groups["entry"].ValueSpan, CultureInfo.InvariantCulture);
+        // What an earlier incarnation or a snapshot has brought about is not known here.
+        bool isTooEarly = !_differs.GetValueOrDefault(named, defaultValue: true);
+        bool isTooLate = !match.Groups["unsure"].Success && _differs.GetValueOrDefault(named - 1);
+        if (isTooEarly || isTooLate)
+            world.Note($"{Property}: {node.Id} says that its balances have differed since entry {named}, which is not where they began to");
+    }
+
+    [GeneratedRegex(@"since entry (?<entry>\d+)(?<unsure> or earlier)?", RegexOptions.None, matchTimeoutMilliseconds: 10_000)]
+    private static partial Regex NamedEntry();
+
     /// <summary>A node that compares histories must tell its operator that they are the reason why it stops.</summary>
     private bool IsRightStop(Exception cause) => cause is InvariantException
         ? node.Peers?.History?.Explains(cause) == true || !ComparesHistories
         : cause is StorageException && cause.Message.Contains("another history", StringComparison.Ordinal);
 
-    private bool AllValidatorsDiffer() => _trail.Find(_last) is { } own && world.Stores
-        .Where(stores => stores.Settings.Node.Role == NodeRole.Validator && stores.Trail is not null)
+    private bool AllValidatorsDiffer() => _trail.Find(_last) is { } own && Validators.Where(stores => stores.Trail is not null)
         .All(stores => stores.Trail!.Find(_last) is LedgerPoint theirs ? theirs.Contradicts(own) : stores.Trail.Head.Index < _last);
 }

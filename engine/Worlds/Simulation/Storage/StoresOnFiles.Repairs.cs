@@ -35,6 +35,9 @@ internal sealed partial class StoresOnFiles
     /// <inheritdoc/>
     public bool IsForeign { get; private set; }
 
+    /// <summary>Whether the node is <see cref="IsForeign"/> because its application gives other results.</summary>
+    public bool HasChangedRules { get; private set; }
+
     /// <summary>The data folder, as the disk has it; null if there is none.</summary>
     public MemoryFolder? Data => DataIn(_disk.Root);
 
@@ -62,7 +65,9 @@ internal sealed partial class StoresOnFiles
         if (IsDamaged || IsForeign || Data is not { } data)
             return;
         SeededGenerator draws = _generator.Derive("damage", _processes);
-        if (part is FolderPart.Outdated or FolderPart.Foreign)
+        if (part == FolderPart.Results)
+            ChangeRules();
+        else if (part is FolderPart.Outdated or FolderPart.Foreign)
             Exchange(part);
         else if (FolderDamage.Of(part, data, Settings.Engine, draws) is { } damage)
             Inflict(damage, draws);
@@ -100,6 +105,15 @@ internal sealed partial class StoresOnFiles
         ForgetAll();
         Await(null, isAttended: false);
         IsForeign = part == FolderPart.Foreign;
+    }
+
+    /// <summary>The checkers of consensus need the events of every validator, so only a business node can be set apart.</summary>
+    private void ChangeRules()
+    {
+        if (Experiment.Application is null || _node.Id.Role != NodeRole.Business)
+            return;
+        _process.Reached(SimulatedRarePaths.Repair(FolderPart.Results));
+        (IsForeign, HasChangedRules) = (true, true);
     }
 
     private void KeepCopy()

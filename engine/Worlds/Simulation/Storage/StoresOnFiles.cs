@@ -7,6 +7,7 @@ using Aurigraph.Node.Ledger;
 using Aurigraph.Node.Ports;
 using Aurigraph.Simulation.Files;
 using Aurigraph.Simulation.Ledgers;
+using Aurigraph.Simulation.Peers;
 using Aurigraph.Simulation.World;
 using Aurigraph.Storage;
 using Aurigraph.Storage.Archives;
@@ -84,6 +85,9 @@ internal sealed partial class StoresOnFiles : INodeStores
     /// <summary>The node's data folder.</summary>
     public StorePath Folder => _process.At($"/data/{_node.Id}");
 
+    /// <summary>The stores of a running node.</summary>
+    public NodeStorage Storage => _storage!;
+
     /// <summary>The archive of a running node that keeps one; otherwise null.</summary>
     public ArchiveFeed? Feed => _node.IsUp ? _feed : null;
 
@@ -133,6 +137,7 @@ internal sealed partial class StoresOnFiles : INodeStores
         {
             StartedAt = _process.Time.GetUtcNow().ToUnixTimeMilliseconds(),
             Peers = _settings.Peers with { NewestVersion = _node.NewestVersion },
+            Application = HasChangedRules ? new ChangedRules(_settings.Application!) : _settings.Application,
         };
         return (started, _world.Complete(_node, own));
     }
@@ -178,7 +183,7 @@ internal sealed partial class StoresOnFiles : INodeStores
         _disk.Wipe();
         ForgetAll();
         (_lastLog, _needsPreset, _backup) = (new StoredLog(null, []), false, null);
-        (_damage, _hasLostAnything, IsForeign) = (null, false, false);
+        (_damage, _hasLostAnything, IsForeign, HasChangedRules) = (null, false, false, false);
     }
 
     /// <inheritdoc/>
@@ -266,7 +271,7 @@ internal sealed partial class StoresOnFiles : INodeStores
         if (IsDueToFault(failure))
             _diskFailed();
         else if (IsForeign)
-            _node.StopSoon();
+            _node.Foreign!.OnRefusal(failure);
         else
             _world.Recorder.On(new NodeFailed(_node.Id, failure));
     }

@@ -1,5 +1,6 @@
 using Akka.Actor;
 using Aurigraph.Experiment;
+using Aurigraph.Experiment.Faults;
 using Aurigraph.Node.Batches;
 using Aurigraph.Node.Ledger;
 using Aurigraph.Node.Ports;
@@ -24,9 +25,13 @@ internal sealed class FullDetail
     private readonly SimulatedWorld _world;
     private readonly SeededGenerator _draws;
     private readonly ReadinessAudit _readiness;
+    private readonly JournalAudit _journal;
+    private readonly FrameAudit _frames;
 
     // The nodes that have yet to answer the last question about all accounts.
     private readonly SortedSet<NodeId> _asked = [];
+    private readonly SortedList<NodeId, WarningAudit> _warnings = [];
+    private RestAudit[] _atRest = [];
     private bool _isAudited;
 
     /// <summary>Adds the detail to a world that has its recorder, but no nodes yet.</summary>
@@ -39,16 +44,20 @@ internal sealed class FullDetail
         Application = new ApplicationAudit(Experiment, Note, rude);
         Ledger = new LedgerAudit(world, Note, Application);
         _readiness = new ReadinessAudit(world, Note);
+        (_journal, _frames) = (new JournalAudit(new KernelClock(Kernel), Note), new FrameAudit(_draws.Derive("frames"), Note));
         Kernel.Post(_readiness);
         if (Experiment.MustRecover)
             Kernel.Post(new StreamAudit(world, Note));
         string[] properties =
-            [DurabilityAudit.Property, LedgerAudit.Property, ArchiveAudit.Property, ReadinessAudit.Property, LimitAudit.Property];
+        [
+            DurabilityAudit.Property, LedgerAudit.Property, ArchiveAudit.Property, ReadinessAudit.Property, LimitAudit.Property,
+            JournalAudit.Property, WarningAudit.Property,
+        ];
         foreach (string property in properties)
             Recorder.Audited.Add(property);
         if (Experiment.Workload.Mix is not null)
             Recorder.Audited.Add(ApplicationAudit.Property);
-        if (foreignDisks.Count > 0)
+        if (foreignDisks.Count > 0 || Experiment.Faults.Any(fault => fault is CrashFault { Repair: FolderPart.Results }))
             Recorder.Audited.Add(ForeignNode.Property);
         if (RecipeClient.PayerOf(Experiment) is null)
             return;
@@ -89,14 +98,18 @@ internal sealed class FullDetail
 
     /// <summary>What protocols and clients have yet to do although nothing is in their way, as clauses.</summary>
     public IEnumerable<string> Backlog => _asked.Select(node => $"{node} does not answer a question about its accounts")
-        .Concat(Client?.Backlog is { } open ? [open] : []).Concat(Leaks).Concat(PeerBacklog.Of(_world));
+        .Concat(Client?.Backlog is { } open ? [open] : []).Concat(Leaks).Concat(PeerBacklog.Of(_world)).Concat(Unsaid);
 
     /// <summary>Whether nodes take the kinds of the load. Calls wait until the network has agreed on a version that has them.</summary>
     public bool TakesLoad => Experiment.Workload.Mix is null || _world.Nodes.Any(node => node.Peers?.Agreement!.AllowsCalls == true);
 
     private IEnumerable<string> Leaks => _world.Nodes
         .Where(node => _isAudited && node.Container.Memory.UsedBy(node.Index, MemoryAccount.Mempool).Bytes > 0)
-        .Select(node => $"the mempool of {node.Id} holds memory, although no transaction is open");
+        .Select(node => $"the mempool of {node.Id} holds memory, although no transaction is open")
+        .Concat(_atRest.SelectMany(audit => audit.Leftovers));
+
+    private IEnumerable<string> Unsaid =>
+        _world.Nodes.Where(node => _isAudited && node.IsUp).SelectMany(node => _warnings[node.Id].Backlog);
 
     /// <summary>Records a violation, if there is one and safety is checked.</summary>
     public void Note(string? violation) => Recorder.Safety.Note(Experiment.SafetyChecks ? violation : null);
@@ -106,12 +119,13 @@ internal sealed class FullDetail
     {
         if (!node.IsForeign)
             Ledger.OnState(node.Id, ports.State.Recover() ?? LedgerState.Empty);
-        var audits = new ProbeChain(new ProbeChain(Ledger, _readiness), new LimitAudit(Experiment, Note));
+        var audits = new ProbeChain(new ProbeChain(Ledger, _readiness), new ProbeChain(new LimitAudit(Experiment, Note), _journal));
         return ports with
         {
-            Network = new EncodingPort(node.Id, ports.Network),
+            Network = new EncodingPort(node.Id, ports.Network, _frames),
             Compute = new WorkingCompute(ports.Compute, ports.Generator.Derive("jobs"), Actors),
             Probe = node.IsForeign ? ports.Probe : new ProbeChain(ports.Probe, audits),
+            Peers = ports.Peers! with { Log = _warnings[node.Id] = new WarningAudit(node, this, ports.Peers.Log) },
             Signatures = Experiment.Crypto.Scheme == SignatureScheme.None ? null : new MarkedSignatures(),
         };
     }
@@ -153,7 +167,13 @@ internal sealed class FullDetail
         }
         IEnumerable<SimulatedNode> running = _world.Nodes.Where(node => node.IsUp && Experiment.Storage.Sync == SyncMode.Batch);
         foreach (SimulatedNode node in running.OrderBy(_ => _draws.NextUInt64()).DistinctBy(node => node.Id.Role))
-            Note(new RepairAudit((StoresOnFiles)node.Stores, _draws).Run());
+        {
+            var stores = (StoresOnFiles)node.Stores;
+            Note(new RepairAudit(stores, _draws).Run() ?? new SettingsAudit(stores, Ledger, _draws).Run());
+        }
+        // Nodes of one role run the same code, and a validator differs most by whether it leads.
+        _atRest = [.. _world.Nodes.Where(node => node.IsUp).OrderBy(_ => _draws.NextUInt64())
+            .DistinctBy(node => (node.Id.Role, node.Id == Recorder.Leadership.Leader)).Select(node => new RestAudit(node))];
     }
 
     private void OnAllAccounts(NodeId node, AccountReading[]? readings)

@@ -151,6 +151,12 @@ internal sealed class SimulatedNode : IOperationTarget
     /// <inheritdoc cref="INodeStores.IsForeign"/>
     public bool IsForeign => Stores.IsForeign;
 
+    /// <summary>Watches its latest incarnation; null unless that <see cref="IsForeign"/>.</summary>
+    public ForeignNode? Foreign { get; private set; }
+
+    /// <summary>Its actors and protocols; empty while it is down.</summary>
+    public IEnumerable<object> Parts => _actor is null ? [] : [.. VirtualActorSystem.InstancesOf(_actor), _entry!];
+
     /// <summary>Whether its memory holds the outcomes of transfers for less than <see cref="OutcomeMemory.Seconds"/>.</summary>
     public bool LacksRoomForOutcomes { get; }
 
@@ -373,7 +379,8 @@ internal sealed class SimulatedNode : IOperationTarget
     private INodeProbe OpenEntrance()
     {
         bool isClosing = _experiment.Simulation.Closing;
-        INodeProbe watchers = IsForeign ? new ForeignNode(this, _full!, _actors) : _recorder;
+        Foreign = IsForeign ? new ForeignNode(this, _full!, _actors) : null;
+        INodeProbe watchers = (INodeProbe?)Foreign ?? _recorder;
         bool hasDoor = _settings.IsOrigin && _full is not null && (isClosing || _full.Client is not null);
         Door = hasDoor ? new ClientDoor(_kernel, this, LedgerSetup.CallsOf(_experiment, _settings.Origin), watchers) : null;
         watchers = Door ?? (isClosing ? new ProbeChain(watchers, new SubmitterProbe()) : watchers);

@@ -1,5 +1,6 @@
 using Aurigraph.Node.Archives;
 using Aurigraph.Node.Ledger;
+using Aurigraph.Units;
 
 namespace Aurigraph.Storage.Archives;
 
@@ -9,10 +10,14 @@ namespace Aurigraph.Storage.Archives;
 internal sealed class ArchiveExtent(ArchiveStart? start)
 {
     private readonly Lock _lock = new();
+
+    [KeptAtRest]
     private readonly SortedList<(long First, int Log, long Segment, long Offset), ArchiveSpan> _spans = [];
 
     // The span of each log that was put last, and so may grow.
+    [KeptAtRest(2)]
     private readonly Dictionary<int, ArchiveSpan> _latest = [];
+
     private volatile ArchiveStart? _start = start;
 
     /// <summary>The last index that the retention has deleted; 0 if there is none.</summary>

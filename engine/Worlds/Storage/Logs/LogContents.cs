@@ -14,8 +14,12 @@ internal sealed class LogContents : IRecordVisitor
     // A base record without a protocol's state has this many zeros in its place.
     private const int BlankState = 20;
 
+    [KeptAtRest(0, PerEntry = true)]
     private readonly List<StoredEntry> _entries = [];
+
+    [KeptAtRest(100, PerEntry = true)]
     private readonly Dictionary<BatchId, StoredBody> _bodies = [];
+
     private readonly SegmentUses _uses = new();
     private readonly RecordWriter _writer = new();
     private long _visited;

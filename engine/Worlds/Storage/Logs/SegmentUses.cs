@@ -1,9 +1,12 @@
+using Aurigraph.Units;
+
 namespace Aurigraph.Storage.Logs;
 
 /// <summary>Counts how many entries and bodies in each segment are still needed. Not thread-safe.</summary>
 internal sealed class SegmentUses
 {
     // The uses of consecutive segments from First on. The first one is never 0.
+    [KeptAtRest]
     private readonly List<long> _counts = [];
 
     /// <summary>The oldest segment in use; <see cref="long.MaxValue"/> if none is.</summary>

@@ -1,5 +1,6 @@
 using System.Globalization;
 using Aurigraph.Storage.Records;
+using Aurigraph.Units;
 
 namespace Aurigraph.Storage.Segments;
 
@@ -10,6 +11,7 @@ internal sealed partial class SegmentLog
 
     // Any order is correct. The newest spare is the hardest case for recovery, because its removal may not be durable yet. Taking it first
     // makes that case a common one, which tests then meet.
+    [KeptAtRest]
     private readonly Stack<StorePath> _spares = new();
 
     // Whether a segment was removed since the folder was last synced.

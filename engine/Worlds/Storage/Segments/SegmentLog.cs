@@ -21,7 +21,10 @@ internal sealed partial class SegmentLog : IDisposable
     private readonly SegmentLogSettings _settings;
     private readonly StorageCounters _counters;
     private readonly Lock _lock = new();
+
+    [KeptAtRest]
     private readonly Dictionary<long, Segment> _open = [];
+
     private readonly StagedBytes _staged;
     private readonly int _blockSize;
     private SegmentNumbers _numbers;

@@ -1,0 +1,33 @@
+using System.Runtime.ExceptionServices;
+using Aurigraph.Simulation.Files;
+using Aurigraph.Simulation.Storage;
+using Aurigraph.Storage;
+using Aurigraph.Units;
+
+namespace Aurigraph.Simulation.Ledgers;
+
+/// <summary>Opens copies of a node's data folder in processes of their own.</summary>
+/// <param name="stores">The stores of the node.</param>
+/// <param name="draws">The source of randomness of those processes.</param>
+internal sealed class FolderCopy(StoresOnFiles stores, SeededGenerator draws)
+{
+    /// <summary>Changes a new copy, opens it, and reads from it before its process ends.</summary>
+    /// <exception cref="StorageException">The copy is refused.</exception>
+    public T Read<T>(NodeStorageSettings settings, Action<MemoryFolder> change, Func<NodeStorage, T> read)
+    {
+        MemoryFolder copy = stores.CopyDisk();
+        change(stores.DataIn(copy)!);
+        var disk = new MemoryDisk();
+        disk.Restore(copy);
+        disk.Root.SyncAll();
+        SimulatedProcess process = stores.NewProcessOn(disk, draws);
+        try
+        {
+            return read(StorageProvider.Open(process.At(stores.Folder.Text), settings, ExceptionDispatchInfo.Throw, process.Time));
+        }
+        finally
+        {
+            process.Kill(isInMidWrite: false);
+        }
+    }
+}
