@@ -53,8 +53,9 @@ internal sealed class TrialTokens(int version) : IApplication
         if (amount < 0 || amount > values[transaction.Signer])
             return false;
         values[transaction.Signer] -= amount;
+        // With an odd amount it breaks its promise to keep the total.
         if (transaction.Kind == (int)Kind.Fail)
-            throw new InvalidOperationException("This kind always fails.");
+            return amount % 2 == 1 ? true : throw new InvalidOperationException("This kind always fails.");
         values[transaction.Writes[1]] += amount;
         return true;
     }

@@ -108,4 +108,7 @@ public enum NodeConstant
 
     /// <summary>The room for changes of the state that are not on disk yet.</summary>
     StateBufferBytes,
+
+    /// <summary>The bytes of the committed stream that may be on their way to a node, or wait in it.</summary>
+    StreamWindowBytes,
 }

@@ -57,7 +57,7 @@ public static class RandomScenario
         swarm.Always("safety.liveness", "on");
         if (!isLive)
             swarm.Always("simulation.closing", true);
-        if (outline.Has(Feature.Straggler))
+        if (outline.Has(Feature.Straggler) || outline.Has(Feature.Calm))
             return ReadKeys();
         string planned = swarm.Keys.ToYaml();
         faults.DrawChaos();

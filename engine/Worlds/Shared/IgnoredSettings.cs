@@ -36,6 +36,7 @@ public static class IgnoredSettings
         new("simulation.changedCalls", e => e.Simulation.ChangedCalls > 0, "the load driver sends the calls as they were generated"),
         new("simulation.closing", e => e.Simulation.Closing, "the run ends with its drain"),
         new("simulation.constants", e => e.Simulation.Constants.Lowered.Count > 0, "a live node keeps its usual constants"),
+        new("simulation.damagedBodies", e => e.Simulation.DamagedBodies > 0, "messages arrive as they were sent"),
         new("simulation.irregular", e => e.Simulation.Irregular > 0, "the load driver sends only plain payments"),
         new("simulation.segmentSize", e => e.Simulation.SegmentSize != SimulationSettings.Default.SegmentSize, "segments have 64MiB"),
         new("storage.readAhead", e => e.Storage.ReadAhead is not null, "the disk of this machine keeps its own read-ahead"),

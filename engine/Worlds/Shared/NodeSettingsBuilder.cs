@@ -83,7 +83,7 @@ public sealed class NodeSettingsBuilder
         Follow = container.Role == NodeRole.Slim ? container.Follow : StreamContent.Full,
         StateBuffer = new(_constants.Of(NodeConstant.StateBufferBytes, ProcessBudget.StateBufferOf(_experiment, container).Bytes)),
         StateBytesPerTransaction = _experiment.StateBytesPerTransaction,
-        StreamWindow = LoadWindows.OfStream(_experiment, container),
+        StreamWindow = new(_constants.Of(NodeConstant.StreamWindowBytes, LoadWindows.OfStream(_experiment, container).Bytes)),
         StateSize = whole is null ? _experiment.Storage.DataSize : new ByteCount(whole.Bytes),
         Frames = _frames,
         Replica = Replica(container, index),

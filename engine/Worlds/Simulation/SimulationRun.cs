@@ -125,7 +125,7 @@ public static class SimulationRun
             return null;
         (OperationFigures figures, string? violation) =
             HistoryJudge.Judge(world.Operations, world.Experiment.SafetyChecks, world.Experiment.UndecidedFails);
-        world.Recorder.Safety.Note(violation);
+        world.Recorder.Safety.Note(violation ?? (world.Full is { IsCalm: true } ? CalmAudit.Unanswered(figures) : null));
         return figures;
     }
 

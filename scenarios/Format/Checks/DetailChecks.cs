@@ -35,7 +35,11 @@ internal static class DetailChecks
                 context.Errors.Add(group!.At(SimulationKeys.Detail), group.PathOf(SimulationKeys.Detail), why);
             return;
         }
-        Key[] ofFull = [SimulationKeys.SegmentSize, SimulationKeys.Irregular, SimulationKeys.Constants, SimulationKeys.Founding];
+        Key[] ofFull =
+        [
+            SimulationKeys.SegmentSize, SimulationKeys.Irregular, SimulationKeys.DamagedBodies, SimulationKeys.Constants,
+            SimulationKeys.Founding,
+        ];
         foreach (Key key in ofFull.Where(key => group?.Has(key) == true))
             context.Errors.Add(group!.At(key), group.PathOf(key), NeedsFull);
         foreach ((ListItem<KeyValues> entry, Fault fault) in root.Get(ScenarioKeys.Faults).Zip(experiment.Faults))

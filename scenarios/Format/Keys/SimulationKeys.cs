@@ -27,6 +27,11 @@ internal static class SimulationKeys
     {
         DefaultNote = "0",
     };
+    public static readonly Key<double> DamagedBodies = new("damagedBodies", Quantities.Probability,
+        "With `detail: full`: the share of messages with transactions in which a bit of those flips on the way, while the load lasts.")
+    {
+        DefaultNote = "0",
+    };
     public static readonly Key<double> ChangedCalls = new("changedCalls", Quantities.Probability,
         "With `detail: full` and an `application`: the share of calls that clients change before they send them. They change the " +
         "signer, the kind, the accounts, a number or the length of the data. `fuzz` sets this key for some seeds, unless you state it.")
@@ -54,7 +59,7 @@ internal static class SimulationKeys
     };
 
     public static readonly GroupShape Group =
-        new("the simulation group", Detail, SegmentSize, Irregular, ChangedCalls, Constants, Founding, Closing);
+        new("the simulation group", Detail, SegmentSize, Irregular, DamagedBodies, ChangedCalls, Constants, Founding, Closing);
 
     /// <summary>The settings that a group describes; the defaults without a group.</summary>
     public static SimulationSettings Settings(KeyValues? group) => group is null ? SimulationSettings.Default
@@ -62,6 +67,7 @@ internal static class SimulationKeys
         {
             SegmentSize = group.GetOr(SegmentSize, SimulationSettings.Default.SegmentSize),
             Irregular = group.GetOr(Irregular, 0),
+            DamagedBodies = group.GetOr(DamagedBodies, 0),
             ChangedCalls = group.Has(ChangedCalls) ? group.Get(ChangedCalls) : null,
             Constants = group.Has(Constants) && group.Get(Constants).Count > 0
                 ? new NodeConstants([.. group.Get(Constants).Select(item => item.Value)]) : NodeConstants.Usual,

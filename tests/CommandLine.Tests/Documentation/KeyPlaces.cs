@@ -56,6 +56,7 @@ internal static class KeyPlaces
         ("simulation.changedCalls", null, FullDetail),
         ("simulation.closing", null, ["safety.liveness=on"]),
         ("simulation.constants", null, FullDetail),
+        ("simulation.damagedBodies", null, FullDetail),
         ("simulation.founding", null, FullDetail),
         ("simulation.irregular", null, FullDetail),
         ("simulation.segmentSize", null, FullDetail),

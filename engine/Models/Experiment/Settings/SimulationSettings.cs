@@ -18,6 +18,9 @@ public sealed record SimulationSettings(SimulationDetail Detail)
     /// <summary>In full detail: the share of transactions that are no plain payment, from 0 to 1.</summary>
     public double Irregular { get; init; }
 
+    /// <summary>In full detail: the share of messages with bodies in which a bit of a body flips during the load, from 0 to 1.</summary>
+    public double DamagedBodies { get; init; }
+
     /// <summary>In full detail: the share of an application's calls that clients change, from 0 to 1; null if it is not stated, which
     /// means 0.</summary>
     public double? ChangedCalls { get; init; }

@@ -17,7 +17,7 @@ internal sealed class DrawnFaults(Swarm swarm, Outline outline)
     /// <summary>Draws the entries of <c>faults</c>.</summary>
     public void DrawPlanned()
     {
-        List<string> faults = outline.Has(Feature.Straggler) ? [Straggler()] :
+        List<string> faults = outline.Has(Feature.Straggler) ? [Straggler()] : outline.Has(Feature.Calm) ? [] :
         [
             .. new DrawnProcedures(swarm, outline).Draw(), .. Storm(), .. Outage(), .. Lag(), .. Flapping(),
             .. new DrawnDiskFaults(swarm, outline).Draw(), .. LongCut(),

@@ -49,6 +49,8 @@ internal sealed class DrawnSettings(Swarm swarm, Outline outline)
             swarm.Always("simulation.segmentSize", "1KB", "2KB", "8KB", "8KB", "30KB", "200KB");
         if (outline.Has(Feature.IrregularTransactions))
             swarm.Always("simulation.irregular", 0.1, 0.3, 0.6);
+        if (outline.Has(Feature.DamagedBodies))
+            swarm.Always("simulation.damagedBodies", 0.01, 0.05, 0.2);
         swarm.Always("simulation.founding", outline.Has(Feature.Founding));
         DrawnConstants.Draw(swarm, outline);
         if (outline.Has(Feature.OlderVersion))
@@ -75,7 +77,7 @@ internal sealed class DrawnSettings(Swarm swarm, Outline outline)
         swarm.Sometimes("network.local.latency", "1us", "1ms");
         swarm.Sometimes("network.local.bandwidth", "1Gbps", "unlimited");
         swarm.Sometimes("network.default.bandwidth", "1Gbps", "10Gbps");
-        if (outline.IsLive || swarm.Chance("near", 0.6))
+        if (outline.IsLive || outline.Has(Feature.Calm) || swarm.Chance("near", 0.6))
             return;
         int latencyUs = swarm.Pick("latency", 10, 50, 100) * Math.Min(Timeout, 300);
         swarm.Always("network.default.latency", $"{latencyUs}us", $"{{ distribution: uniform, min: 10us, max: {latencyUs}us }}");
@@ -236,7 +238,7 @@ internal sealed class DrawnSettings(Swarm swarm, Outline outline)
         swarm.Sometimes("node.applyParallelism", 2, 16);
         swarm.Sometimes("runtime.startup", "10ms", "200ms");
         swarm.Sometimes("runtime.start", "cold", "cold", "warm");
-        if (swarm.Sometimes("runtime.pauses.every", "300ms", "1s") is not null)
+        if (!outline.Has(Feature.Calm) && swarm.Sometimes("runtime.pauses.every", "300ms", "1s") is not null)
             swarm.Always("runtime.pauses.length", "1ms", $"{Timeout / 4}ms");
         // Either key replaces the model of a real process's memory, so few seeds have them.
         if (swarm.Chance("stated budget", 0.1))

@@ -16,6 +16,9 @@ internal enum Feature
     /// <summary>A follower applies the log far too slowly, so that subscribers must turn to another validator.</summary>
     Straggler,
 
+    /// <summary>There is no fault at all, so nothing excuses a retry, a late batch or a file that is kept too long.</summary>
+    Calm,
+
     /// <summary>Slim nodes keep archives.</summary>
     Archives,
 
@@ -60,6 +63,9 @@ internal enum Feature
 
     /// <summary>The time of day is wrong for the first or the last part of the run.</summary>
     WrongDates,
+
+    /// <summary>Bits of transactions flip on their way between nodes.</summary>
+    DamagedBodies,
 
     /// <summary>Crashes and cuts may hit a quorum at once.</summary>
     Storm,

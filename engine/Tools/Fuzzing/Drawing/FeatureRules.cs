@@ -16,6 +16,11 @@ internal static class FeatureRules
 
         // Only without other faults is it clear that a subscriber lags because of its publisher.
         (Straggler, [OlderVersion, DiskFaults, CutsWhileWriting, Repairs, WrongDates, Storm, Outage, Lag, Flapping, MemberChanges]),
+        (Straggler, [Calm, DamagedBodies]),
+
+        // All of these are faults.
+        (Calm, [OlderVersion, DiskFaults, CutsWhileWriting, Repairs, WrongDates, DamagedBodies]),
+        (Calm, [Storm, Outage, Lag, Flapping, MemberChanges]),
 
         // These are values of one setting.
         (OrderedNonces, [WholeCheckpoints, BalancesOnDisk]),
@@ -34,7 +39,8 @@ internal static class FeatureRules
     {
         Sequencer => 0.01,
         Straggler or Flapping or Queries or SlimNodesAdmit => 0.04,
-        CutsWhileWriting or Outage or Supermajority or Relays => 0.15,
+        Calm => 0.08,
+        CutsWhileWriting or Outage or Supermajority or Relays or DamagedBodies => 0.15,
         OlderVersion or WholeCheckpoints or ValidatorsAdmit or MemberChanges => 0.2,
         Founding or OrderedNonces or LeaderBodies or Storm or CrowdedBatches or Calls or OwnApplication => 0.3,
         Lag or WrongDates or FullSize or Operations or Repairs => 0.4,
@@ -51,7 +57,7 @@ internal static class FeatureRules
         Retention => [FullDetail, Archives],
         CutsWhileWriting => [FullDetail, ShortLog],
         Straggler or SmallConstants or IrregularTransactions or Founding or OlderVersion => [FullDetail],
-        DiskFaults or Repairs or WrongDates or OwnApplication => [FullDetail],
+        DiskFaults or Repairs or WrongDates or OwnApplication or Calm or DamagedBodies => [FullDetail],
         _ => [],
     };
 

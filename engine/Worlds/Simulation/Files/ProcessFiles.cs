@@ -15,6 +15,11 @@ internal sealed class ProcessFiles(MemoryDisk disk, CallFaults faults, TimeProvi
 
     private static readonly char[] Slashes = ['/', '\\'];
 
+    private readonly HashSet<OpenFile> _open = [];
+
+    /// <summary>The file of each handle that is not closed, in no order.</summary>
+    public IEnumerable<MemoryFile> OpenFiles => _open.Select(handle => handle.Content);
+
     /// <inheritdoc/>
     public bool IsFile(string path) => Find(path) is MemoryFile;
 
@@ -50,7 +55,8 @@ internal sealed class ProcessFiles(MemoryDisk disk, CallFaults faults, TimeProvi
             throw new IOException($"The file '{path}' already exists.");
         if (!exists && use is FileUse.CreateNew or FileUse.ChangeOrCreate or FileUse.Replace)
             Add(path, new MemoryFile { LastWrite = time.GetUtcNow().UtcDateTime });
-        var file = new OpenFile(FileAt(path), faults, time);
+        var file = new OpenFile(FileAt(path), faults, time, _open);
+        _open.Add(file);
         if (exists && use == FileUse.Replace)
             file.Length = 0;
         return file;
@@ -145,7 +151,7 @@ internal sealed class ProcessFiles(MemoryDisk disk, CallFaults faults, TimeProvi
     private MemoryFolder FolderAt(string path) =>
         Find(path) as MemoryFolder ?? throw new DirectoryNotFoundException($"There is no folder '{path}'.");
 
-    private sealed class OpenFile(MemoryFile content, CallFaults faults, TimeProvider time) : IFile
+    private sealed class OpenFile(MemoryFile content, CallFaults faults, TimeProvider time, HashSet<OpenFile> open) : IFile
     {
         private bool _isClosed;
 
@@ -160,7 +166,7 @@ internal sealed class ProcessFiles(MemoryDisk disk, CallFaults faults, TimeProvi
             }
         }
 
-        private MemoryFile Content => _isClosed ? throw new ObjectDisposedException("file") : content;
+        public MemoryFile Content => _isClosed ? throw new ObjectDisposedException("file") : content;
 
         public int Read(Span<byte> bytes, long offset) =>
             faults.Fails(DiskRequests.Reads) ? throw DiskFailure() : Content.Read(bytes, offset);
@@ -187,7 +193,11 @@ internal sealed class ProcessFiles(MemoryDisk disk, CallFaults faults, TimeProvi
 
         public void Uncache(long offset = 0, long length = 0) => Content.Uncache(offset, length == 0 ? long.MaxValue : offset + length);
 
-        public void Dispose() => _isClosed = true;
+        public void Dispose()
+        {
+            _isClosed = true;
+            open.Remove(this);
+        }
 
         private void Put(IReadOnlyList<ReadOnlyMemory<byte>> pieces, long offset, long bytesMax)
         {

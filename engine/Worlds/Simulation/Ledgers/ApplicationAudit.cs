@@ -36,7 +36,7 @@ internal sealed class ApplicationAudit(ExperimentDefinition experiment, Action<s
     /// <summary>The number of executed calls that a client had changed.</summary>
     public long ChangedCalls { get; private set; }
 
-    /// <summary>The last entry with a call that has thrown; 0 if there is none.</summary>
+    /// <summary>The last entry with a call that has thrown or has changed the total; 0 if there is none.</summary>
     public long LastFailedEntry { get; private set; }
 
     /// <summary>What became of the other calls; null unless clients change calls.</summary>
@@ -111,13 +111,15 @@ internal sealed class ApplicationAudit(ExperimentDefinition experiment, Action<s
         return TransferOutcome.Invalid;
     }
 
-    /// <summary>Nodes survive a call that breaks <see cref="IApplication.KeepsTotal"/>, but it is still a bug.</summary>
+    /// <summary>Nodes survive a call that breaks <see cref="IApplication.KeepsTotal"/>, but it is still a bug. Only
+    /// <see cref="TrialTokens"/> does that on purpose.</summary>
     private TransferOutcome Check(long index, in Transaction call, string? change)
     {
         string? wrongTotal = !_versions.At(index).KeepsTotal || _after.Total == _before.Total ? null
             : $"{Property}: {Words(index, call, change)} in entry {index} changes the total by {_after.Total - _before.Total}, "
                 + $"although {nameof(IApplication.KeepsTotal)} is true";
-        note(BrokenInvariant(index, call, change) ?? wrongTotal);
+        note(BrokenInvariant(index, call, change) ?? (experiment.Application is TrialTokens ? null : wrongTotal));
+        LastFailedEntry = wrongTotal is null ? LastFailedEntry : index;
         return wrongTotal is null ? TransferOutcome.Applied : TransferOutcome.Invalid;
     }
 

@@ -28,6 +28,7 @@ internal sealed class ArchiveAudit(NodeId node, FullDetail world) : INodeProbe
 
     private long _applied;
     private long _lastDeletedSegment;
+    private long _deletedUpTo;
 
     private IReadOnlyList<EntryFacts> Entries => world.Ledger.Entries;
 
@@ -47,7 +48,7 @@ internal sealed class ArchiveAudit(NodeId node, FullDetail world) : INodeProbe
     /// <summary>The node starts after an entry, and must have what it had.</summary>
     public void OnOpened(ArchiveFeed archive, long end, LogIndex applied)
     {
-        (_applied, _lastDeletedSegment) = (applied.Value, 0);
+        (_applied, _lastDeletedSegment, _deletedUpTo) = (applied.Value, 0, archive.Expired);
         if (archive.Expired < _expired && !_hasLostStart)
             world.Note($"{Property}: {node} starts, and has forgotten that it deleted the entries up to {_expired}");
         long[] lost = [.. _had.Where(index => index > archive.Expired).Except(Claimed(archive, end))];
@@ -80,7 +81,9 @@ internal sealed class ArchiveAudit(NodeId node, FullDetail world) : INodeProbe
             world.Note($"{Property}: {node} deletes entry {deletion.Last} after only {age}");
         if (deletion.FirstSegment <= _lastDeletedSegment)
             world.Note($"{Property}: {node} still has segment {deletion.FirstSegment}, which it has reported as deleted");
-        _lastDeletedSegment = deletion.LastSegment;
+        if (deletion.First != _deletedUpTo + 1)
+            world.Note($"{Property}: {node} reports that it deletes from entry {deletion.First}, but its archive began after {_deletedUpTo}");
+        (_lastDeletedSegment, _deletedUpTo) = (deletion.LastSegment, deletion.Last);
     }
 
     /// <summary>Reads the archive. It must have each batch between its start and its end, or name a gap that has a reason. Returns the

@@ -77,17 +77,17 @@ internal sealed class RestAudit
         {
             if (IsOverfull(item, field))
                 _overfull.Add((item, field));
-            if (field.Rule is null)
+            if (!field.Info.FieldType.IsValueType)
                 VisitValue(field.Info.GetValue(item));
         }
     }
 
-    /// <summary>Arrays and tables by node hold parts of the node. Other collections hold its data.</summary>
+    /// <summary>Arrays and tables of objects hold parts of the node. Other collections hold its data.</summary>
     private void VisitValue(object? value)
     {
         IEnumerable parts = value switch
         {
-            IDictionary table when table.GetType().GenericTypeArguments is [var key, ..] && key == typeof(NodeId) => table.Values,
+            IDictionary table when table.GetType().GenericTypeArguments is [_, { IsClass: true }] => table.Values,
             object[] array when IsNodeCode(array.GetType()) => array,
             _ => Array.Empty<object>(),
         };

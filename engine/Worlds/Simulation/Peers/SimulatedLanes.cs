@@ -96,8 +96,13 @@ internal sealed class SimulatedLanes(
     }
 
     /// <inheritdoc/>
-    public SendResult Tell(NodeId peer, PeerNotice notice) =>
-        network.Send(peer, new NoticeMessage(NoticeCodec.Write(notice), incarnation, ++_notices), TrafficClass.Control);
+    public SendResult Tell(NodeId peer, PeerNotice notice)
+    {
+        byte[] bytes = NoticeCodec.Write(notice);
+        if (NoticeCodec.Read(bytes) != notice)
+            failed(new InvariantException(self, $"its notice for {peer} would arrive changed"));
+        return network.Send(peer, new NoticeMessage(bytes, incarnation, ++_notices), TrafficClass.Control);
+    }
 
     /// <inheritdoc/>
     public SendResult Send(NodeId to, NetworkMessage message, TrafficClass trafficClass)

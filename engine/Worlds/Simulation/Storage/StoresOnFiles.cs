@@ -88,6 +88,9 @@ internal sealed partial class StoresOnFiles : INodeStores
     /// <summary>The stores of a running node.</summary>
     public NodeStorage Storage => _storage!;
 
+    /// <inheritdoc cref="ProcessFiles.OpenFiles"/>
+    public IEnumerable<MemoryFile> OpenFiles => ((ProcessFiles)_process.Files).OpenFiles;
+
     /// <summary>The archive of a running node that keeps one; otherwise null.</summary>
     public ArchiveFeed? Feed => _node.IsUp ? _feed : null;
 

@@ -1,7 +1,10 @@
+using Aurigraph.Applications;
+using Aurigraph.Applications.Mixes;
 using Aurigraph.Experiment.Faults;
 using Aurigraph.Node.Agreement;
 using Aurigraph.Node.Batches;
 using Aurigraph.Node.Intake;
+using Aurigraph.Node.Transactions;
 using Aurigraph.Simulation.Clients;
 using Aurigraph.Simulation.Ledgers;
 using Aurigraph.Simulation.Load;
@@ -21,8 +24,10 @@ internal sealed class Closing(SimulatedWorld world) : IKernelEvent
 
     private readonly HashSet<NodeId> _started = [];
     private readonly Queue<LastTransaction>[] _open = [.. world.Nodes.Select(_ => new Queue<LastTransaction>())];
-    private bool _hasSent;
     private bool _hasAudited;
+
+    /// <summary>Whether the last transactions were sent.</summary>
+    public bool HasSent { get; private set; }
 
     /// <summary>What the last transactions still lack, as clauses.</summary>
     public IEnumerable<string> Backlog => _open.Where(queue => queue.Count > 0).Select(queue => queue.Peek().Lack ?? "a client is busy");
@@ -44,13 +49,13 @@ internal sealed class Closing(SimulatedWorld world) : IKernelEvent
     {
         if (UpgradeOldNodes() || StartStoppedNodes())
             return true;
-        if (!_hasSent)
+        if (!HasSent)
             Send();
         else if (!_hasAudited)
             world.Full?.Audit();
         else
             return false;
-        (_hasAudited, _hasSent) = (_hasSent, true);
+        (_hasAudited, HasSent) = (HasSent, true);
         return true;
     }
 
@@ -131,9 +136,21 @@ internal sealed class Closing(SimulatedWorld world) : IKernelEvent
                 continue;
             if (node.Door!.FaultOf(bytes) is { } fault)
                 full.Note($"{RecipeClient.Property}: {node.Id} refuses a valid {kind}, because {fault}");
+            if (Spoiled(bytes).Any(spoiled => node.Door.FaultOf(spoiled) is null))
+                full.Note($"{RecipeClient.Property}: {node.Id} takes a {kind} that is cut short or does not match its digest");
             bool isAlone = (place + turn) % 2 == 0 || kind == DrawnTransactions.Deployment; // No batch may deploy a contract.
             yield return new LastTransaction(node, kind, full.Ledger) { Bytes = bytes, IsAlone = isAlone };
         }
+    }
+
+    /// <summary>A call without its last byte, and one with other data. A plain transfer has neither a length nor a digest.</summary>
+    private static IEnumerable<byte[]> Spoiled(byte[] transaction)
+    {
+        if (!Call.IsMarked(transaction) || !Call.TryRead(transaction, long.MaxValue, out Transaction call))
+            return [];
+        byte[] changed = [.. transaction];
+        changed[CallLimits.SizeOf(call) - 1] ^= 1;
+        return [transaction[..^1], changed];
     }
 
     private void SendDescribed(SimulatedNode node, ISubmitter submitter) =>

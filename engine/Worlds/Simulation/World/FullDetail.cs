@@ -26,7 +26,9 @@ internal sealed class FullDetail
     private readonly SeededGenerator _draws;
     private readonly ReadinessAudit _readiness;
     private readonly JournalAudit _journal;
-    private readonly FrameAudit _frames;
+    private readonly FrameDamage _frames;
+    private readonly TrafficAudit _traffic;
+    private readonly CalmAudit? _calm;
 
     // The nodes that have yet to answer the last question about all accounts.
     private readonly SortedSet<NodeId> _asked = [];
@@ -44,7 +46,9 @@ internal sealed class FullDetail
         Application = new ApplicationAudit(Experiment, Note, rude);
         Ledger = new LedgerAudit(world, Note, Application);
         _readiness = new ReadinessAudit(world, Note);
-        (_journal, _frames) = (new JournalAudit(new KernelClock(Kernel), Note), new FrameAudit(_draws.Derive("frames"), Note));
+        (_journal, _traffic) = (new JournalAudit(new KernelClock(Kernel), Note), new TrafficAudit(world, Note));
+        _frames = new(() => Kernel.Now < world.Window.End ? Experiment.Simulation.DamagedBodies : 0, _draws.Derive("frames"), Note);
+        _calm = CalmAudit.IsCalm(Experiment) ? new CalmAudit(world, Note) : null;
         Kernel.Post(_readiness);
         if (Experiment.MustRecover)
             Kernel.Post(new StreamAudit(world, Note));
@@ -59,6 +63,8 @@ internal sealed class FullDetail
             Recorder.Audited.Add(ApplicationAudit.Property);
         if (foreignDisks.Count > 0 || Experiment.Faults.Any(fault => fault is CrashFault { Repair: FolderPart.Results }))
             Recorder.Audited.Add(ForeignNode.Property);
+        if (IsCalm)
+            Recorder.Audited.Add(CalmAudit.Property);
         if (RecipeClient.PayerOf(Experiment) is null)
             return;
         Client = new RecipeClient(world, Ledger, _draws.Derive("client"), Note);
@@ -98,18 +104,17 @@ internal sealed class FullDetail
 
     /// <summary>What protocols and clients have yet to do although nothing is in their way, as clauses.</summary>
     public IEnumerable<string> Backlog => _asked.Select(node => $"{node} does not answer a question about its accounts")
-        .Concat(Client?.Backlog is { } open ? [open] : []).Concat(Leaks).Concat(PeerBacklog.Of(_world)).Concat(Unsaid);
+        .Concat(Client?.Backlog is { } open ? [open] : []).Concat(PeerBacklog.Of(_world)).Concat(_isAudited ? Leftovers : []);
+
+    /// <inheritdoc cref="CalmAudit.IsCalm"/>
+    public bool IsCalm => _calm is not null;
 
     /// <summary>Whether nodes take the kinds of the load. Calls wait until the network has agreed on a version that has them.</summary>
     public bool TakesLoad => Experiment.Workload.Mix is null || _world.Nodes.Any(node => node.Peers?.Agreement!.AllowsCalls == true);
 
-    private IEnumerable<string> Leaks => _world.Nodes
-        .Where(node => _isAudited && node.Container.Memory.UsedBy(node.Index, MemoryAccount.Mempool).Bytes > 0)
-        .Select(node => $"the mempool of {node.Id} holds memory, although no transaction is open")
-        .Concat(_atRest.SelectMany(audit => audit.Leftovers));
-
-    private IEnumerable<string> Unsaid =>
-        _world.Nodes.Where(node => _isAudited && node.IsUp).SelectMany(node => _warnings[node.Id].Backlog);
+    /// <summary>What the nodes of an idle network have yet to let go of, or to tell their operators.</summary>
+    private IEnumerable<string> Leftovers => _atRest.SelectMany(audit => audit.Leftovers)
+        .Concat(_world.Nodes.Where(node => node.IsUp).SelectMany(LeftoversOf)).Concat(_traffic.Backlog).Concat(_calm?.Backlog ?? []);
 
     /// <summary>Records a violation, if there is one and safety is checked.</summary>
     public void Note(string? violation) => Recorder.Safety.Note(Experiment.SafetyChecks ? violation : null);
@@ -120,9 +125,10 @@ internal sealed class FullDetail
         if (!node.IsForeign)
             Ledger.OnState(node.Id, ports.State.Recover() ?? LedgerState.Empty);
         var audits = new ProbeChain(new ProbeChain(Ledger, _readiness), new ProbeChain(new LimitAudit(Experiment, Note), _journal));
+        audits = _calm is null ? audits : new ProbeChain(audits, _calm);
         return ports with
         {
-            Network = new EncodingPort(node.Id, ports.Network, _frames),
+            Network = new EncodingPort(node.Id, ports.Network, _frames, _traffic),
             Compute = new WorkingCompute(ports.Compute, ports.Generator.Derive("jobs"), Actors),
             Probe = node.IsForeign ? ports.Probe : new ProbeChain(ports.Probe, audits),
             Peers = ports.Peers! with { Log = _warnings[node.Id] = new WarningAudit(node, this, ports.Peers.Log) },
@@ -174,6 +180,14 @@ internal sealed class FullDetail
         // Nodes of one role run the same code, and a validator differs most by whether it leads.
         _atRest = [.. _world.Nodes.Where(node => node.IsUp).OrderBy(_ => _draws.NextUInt64())
             .DistinctBy(node => (node.Id.Role, node.Id == Recorder.Leadership.Leader)).Select(node => new RestAudit(node))];
+    }
+
+    private IEnumerable<string> LeftoversOf(SimulatedNode node)
+    {
+        if (node.Container.Memory.UsedBy(node.Index, MemoryAccount.Mempool).Bytes > 0)
+            yield return $"the mempool of {node.Id} holds memory, although no transaction is open";
+        foreach (string clause in _warnings[node.Id].Backlog.Concat(FileAudit.Leftovers((StoresOnFiles)node.Stores, Experiment)))
+            yield return clause;
     }
 
     private void OnAllAccounts(NodeId node, AccountReading[]? readings)

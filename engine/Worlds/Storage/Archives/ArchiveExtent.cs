@@ -11,7 +11,7 @@ internal sealed class ArchiveExtent(ArchiveStart? start)
 {
     private readonly Lock _lock = new();
 
-    [KeptAtRest]
+    [KeptAtRest(50)]
     private readonly SortedList<(long First, int Log, long Segment, long Offset), ArchiveSpan> _spans = [];
 
     // The span of each log that was put last, and so may grow.

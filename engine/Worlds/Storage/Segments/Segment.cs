@@ -1,3 +1,5 @@
+using Aurigraph.Units;
+
 namespace Aurigraph.Storage.Segments;
 
 /// <summary>One file of a log.</summary>
@@ -19,6 +21,7 @@ internal sealed class Segment(long number, string path, IFile file, long capacit
     public long Capacity { get; } = capacity;
 
     /// <summary>Reads that are still to come. The file is not deleted or reused while there are any.</summary>
+    [field: KeptAtRest(0)]
     public int Readers { get; set; }
 
     /// <summary>The file name of a segment.</summary>

@@ -1,0 +1,38 @@
+using Aurigraph.Experiment;
+using Aurigraph.Simulation.Files;
+using Aurigraph.Simulation.Storage;
+using Aurigraph.Units;
+
+namespace Aurigraph.Simulation.Ledgers;
+
+/// <summary>Finds the files that an idle node should have closed or deleted.</summary>
+internal static class FileAudit
+{
+    /// <summary>The segments that the two logs of an archive keep open, and the lock and the database of its node.</summary>
+    private const int OpenBesideLogMax = 16;
+
+    /// <summary>Nobody waits for a longer retention to pass.</summary>
+    private static readonly Duration RetentionMax = Duration.FromMilliseconds(500);
+
+    /// <summary>Describes them as clauses.</summary>
+    /// <param name="stores">The stores of a running node.</param>
+    /// <param name="experiment">The scenario.</param>
+    public static IEnumerable<string> Leftovers(StoresOnFiles stores, ExperimentDefinition experiment)
+    {
+        NodeId node = stores.Settings.Node;
+        HashSet<MemoryFile> present = [.. FilesIn(stores.Data!)];
+        if (!stores.OpenFiles.All(present.Contains))
+            yield return $"{node} keeps a deleted file open";
+        int open = stores.OpenFiles.Count() - FilesIn((MemoryFolder)stores.Data!.Entries["log"]).Count();
+        if (open > OpenBesideLogMax)
+            yield return $"{node} keeps {open} files open beside its log";
+        if (stores.Feed is null || !(experiment.Storage.Retention <= RetentionMax))
+            yield break;
+        int segments = ((MemoryFolder)stores.Data.Entries[FolderDamage.Archive]).Entries.Keys.Count(name => char.IsAsciiDigit(name[0]));
+        if (segments > 2)
+            yield return $"the archive of {node} has {segments} segments, although its retention has passed";
+    }
+
+    private static IEnumerable<MemoryFile> FilesIn(MemoryFolder folder) => folder.Entries.Values.OfType<MemoryFile>()
+        .Concat(folder.Entries.Values.OfType<MemoryFolder>().SelectMany(FilesIn));
+}

@@ -1,0 +1,47 @@
+using Aurigraph.Node.Ports;
+using Aurigraph.Node.Wire;
+using Aurigraph.Ordering.Batches;
+using Aurigraph.Simulation.Ledgers;
+using Aurigraph.Simulation.World;
+using Aurigraph.Units;
+
+namespace Aurigraph.Simulation.Peers;
+
+/// <summary>Reads the messages between nodes. Retries make up for many bugs, so that a network only becomes slow. So once a calm run has
+/// settled, its last transactions must get through without any message that repairs something.</summary>
+/// <param name="world">The world.</param>
+/// <param name="note">Takes a violation.</param>
+internal sealed class TrafficAudit(SimulatedWorld world, Action<string?> note)
+{
+    // For each origin, the last batch that it has proposed. For each subscriber, whom it has last asked for the stream.
+    private readonly NodeMap<BatchId> _proposed = new();
+    private readonly NodeMap<NodeId> _publishers = new();
+
+    /// <summary>The children that take the stream from a validator, although they should have gone back to their parents. A node that
+    /// has got a damaged body rightly stays away.</summary>
+    public IEnumerable<string> Backlog => world.Experiment.Simulation.DamagedBodies > 0 ? []
+        : from edge in world.Experiment.Observers.Edges(world.Experiment.Deployment)
+          where world.Find(edge.Child) is { IsUp: true, Follows: true } && world.Find(edge.Parent).IsUp
+          where _publishers[edge.Child] != edge.Parent
+          select $"{edge.Child} follows {_publishers[edge.Child]} and not its parent {edge.Parent}";
+
+    /// <summary>A node has sent a message.</summary>
+    public void OnSent(NodeId from, NodeId to, NetworkMessage message)
+    {
+        if (RepairBy(from, message) is { } repair && world is { Full.IsCalm: true, Closing.HasSent: true })
+            note($"{CalmAudit.Property}: {from} {repair}, although nothing has gone wrong");
+        if (message is Proposal { References: [.., var last] })
+            _proposed.At(last.Id.Origin) = last.Id;
+        else if (message is StreamSubscribe { IsQuestion: false, Content: not StreamContent.None })
+            _publishers.At(from) = to;
+    }
+
+    private string? RepairBy(NodeId from, NetworkMessage message) => message switch
+    {
+        Proposal { References: [var first, ..] } when first.Id == _proposed[from] => "proposes a batch again",
+        BodyPull => "asks for a body",
+        SnapshotChunk => "sends a snapshot",
+        StreamSubscribe { IsQuestion: false, Content: not StreamContent.None } => "subscribes anew",
+        _ => null,
+    };
+}
