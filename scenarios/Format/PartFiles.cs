@@ -11,6 +11,9 @@ internal sealed class PartFiles
     /// <summary>Longest file, in bytes.</summary>
     public const long MaxBytes = 4L * YamlTree.MaxCharacters;
 
+    // The built-in catalog never changes, so all readings of a process share its parts.
+    private static readonly ConcurrentDictionary<SourceFile, SourceNode> BuiltInParts = new();
+
     private readonly Catalog _catalog;
     private readonly bool _isClosed;
     private readonly ConcurrentDictionary<(string Folder, SourceFile From, string Reference), SourceNode> _parsed = new();
@@ -46,11 +49,22 @@ internal sealed class PartFiles
             return text is null ? null : YamlTree.Load(text, file!, errors);
         }
         if (_catalog.Find(folder, reference.Text) is { } found)
-            return YamlTree.Load(found, new SourceFile($"catalog {folder}/{reference.Text}", null, folder), errors);
+            return ParseOfCatalog(found, new SourceFile($"catalog {folder}/{reference.Text}", null, folder), errors);
         IReadOnlyList<string> names = _catalog.Names(folder);
         errors.Add(reference, path, $"{reference.Kind} is not in the catalog{NearestName.Hint(reference.Text, names)} (it has " +
             $"{NearestName.List(names)}; a path ends in `.yaml`)");
         return null;
+    }
+
+    private SourceNode? ParseOfCatalog(string text, SourceFile file, ScenarioErrors errors)
+    {
+        bool isBuiltIn = _catalog == Catalog.BuiltIn;
+        if (isBuiltIn && BuiltInParts.TryGetValue(file, out SourceNode? known))
+            return known;
+        SourceNode? part = YamlTree.Load(text, file, errors);
+        if (isBuiltIn && part is not null && errors.Count == 0)
+            BuiltInParts[file] = part;
+        return part;
     }
 
     /// <summary>Reads the file that a scalar refers to. Its path is relative to the file that contains the scalar.</summary>

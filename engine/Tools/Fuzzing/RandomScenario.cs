@@ -42,12 +42,11 @@ public static class RandomScenario
         swarm.Keys.Set("drain", $"{drainMs}ms");
         var deployment = new DrawnDeployment(swarm, outline);
         new DrawnSettings(swarm, outline).Draw();
-        ScenarioReading settings = ReadKeys();
-        if (!settings.IsValid)
-            return settings;
-        deployment.Fit(settings.Experiment);
-        DrawnMix.Draw(swarm, outline, settings.Experiment);
-        if (!isLive && HasHugeAccounts(settings.Experiment))
+        if (ScenarioReader.ExperimentOf(swarm.Keys.ToYaml()) is not { } settings)
+            return ReadKeys();
+        deployment.Fit(settings);
+        DrawnMix.Draw(swarm, outline, settings);
+        if (!isLive && HasHugeAccounts(settings))
             swarm.Keys.Set("drain", $"{HugeAccountDrains * drainMs}ms");
 
         if (outline.Has(Feature.Queries))

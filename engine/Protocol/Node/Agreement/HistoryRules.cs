@@ -14,7 +14,7 @@ namespace Aurigraph.Node.Agreement;
 /// <param name="committed">The highest index that its log shows to be committed then.</param>
 internal sealed class HistoryRules(NodeId self, int validators, LedgerTrail trail, LogIndex stored, LogIndex committed)
 {
-    private readonly SortedDictionary<NodeId, Peer> _peers = [];
+    private readonly SortedList<NodeId, Peer> _peers = [];
 
     // What the folder brought along ends here. A validator must confirm it before the node serves.
     private LogIndex _start = LogIndex.Max(LogIndex.Max(stored, committed), trail.Head.Index);
@@ -99,25 +99,24 @@ internal sealed class HistoryRules(NodeId self, int validators, LedgerTrail trai
     /// <summary>Draws the conclusions from all that was heard and applied so far.</summary>
     public void Judge()
     {
-        foreach (Peer peer in _peers.Values)
+        (int agreeing, int differing) = (0, 0);
+        foreach ((NodeId node, Peer peer) in _peers)
         {
-            if (peer.Notice is not { } notice)
-                continue;
-            bool isEchoOlder = notice.Echo.Index < notice.Head.Index;
-            Compare(peer, isEchoOlder ? notice.Echo : notice.Head);
-            Compare(peer, isEchoOlder ? notice.Head : notice.Echo);
+            CompareWithNotice(peer);
+            if (node.Role == NodeRole.Validator && Confirms(peer))
+                agreeing++;
+            else if (node.Role == NodeRole.Validator && Differs(peer))
+                differing++;
         }
-        Peer[] agreeing = [.. Validators.Select(p => p.Value).Where(Confirms)];
-        _isConfirmed |= agreeing.Length > 0 || (LeaderCommit > LogIndex.Zero && LeaderCommit >= _start);
-        string[] differences = [.. Validators.Select(p => DifferenceTo(p.Key)).OfType<string>()];
+        _isConfirmed |= agreeing > 0 || (LeaderCommit > LogIndex.Zero && LeaderCommit >= _start);
         // Validators that agree may be the only voters of a scenario that lists more.
-        bool differsFromMost = differences.Length > validators / 2 && !(IsValidator && agreeing.Length > 0);
-        if (Foreign is null && (differsFromMost || Voters.Count(HasOtherResults) > Voters.Count / 2))
-            (Foreign, Divergence) = (string.Join("; ", differences), BeginSearch());
+        bool differsFromMost = differing > validators / 2 && !(IsValidator && agreeing > 0);
+        if (Foreign is null && differing > 0 && (differsFromMost || Voters.Count(HasOtherResults) > Voters.Count / 2))
+            (Foreign, Divergence) = (string.Join("; ", Validators.Select(p => DifferenceTo(p.Key)).OfType<string>()), BeginSearch());
         if (Divergence is { } search && _peers[search.Peer].Notice is { } answer)
             search.Take(answer.Echo);
         // A validator that another one confirms must not fall silent: the two may be needed to replace a deposed leader.
-        _beyondLeader = IsValidator && IsConfirmed ? null : LeaderBehind();
+        _beyondLeader = _start == LogIndex.Zero || (IsValidator && IsConfirmed) ? null : LeaderBehind();
         AdoptLedger();
     }
 
@@ -197,6 +196,15 @@ internal sealed class HistoryRules(NodeId self, int validators, LedgerTrail trai
         ? IsCompared(peer)
         : !Validators.Any(p => Differs(p.Value))
             && (node.Role == NodeRole.Validator ? IsCompared(peer) : Validators.Any(p => IsCompared(p.Value)));
+
+    private void CompareWithNotice(Peer peer)
+    {
+        if (peer.Notice is not { } notice)
+            return;
+        bool isEchoOlder = notice.Echo.Index < notice.Head.Index;
+        Compare(peer, isEchoOlder ? notice.Echo : notice.Head);
+        Compare(peer, isEchoOlder ? notice.Head : notice.Echo);
+    }
 
     private void Compare(Peer peer, LedgerPoint theirs)
     {

@@ -10,11 +10,18 @@ internal sealed class MemoryFolder
     private readonly List<(object Item, string? OldName, string? Name)> _pending = [];
     private SortedDictionary<string, object> _entries = new(StringComparer.Ordinal);
 
+    // The same entries. Each file call looks up every part of its path, which takes too long in the sorted ones.
+    private Dictionary<string, object> _byName = new(StringComparer.Ordinal);
+
     /// <summary>Each <see cref="MemoryFile"/> and <see cref="MemoryFolder"/> by its name, sorted.</summary>
     public IReadOnlyDictionary<string, object> Entries => _entries;
 
     /// <summary>How many changes of names a power cut could undo.</summary>
     public int PendingChanges => _pending.Count;
+
+    /// <summary>The file or folder with a name; null if there is none.</summary>
+    public object? Find(ReadOnlySpan<char> name) =>
+        _byName.GetAlternateLookup<ReadOnlySpan<char>>().TryGetValue(name, out object? item) ? item : null;
 
     /// <summary>Adds a file or folder.</summary>
     public void Add(string name, object item) => Change(item, null, name);
@@ -60,6 +67,7 @@ internal sealed class MemoryFolder
         cut.HasLostName |= _pending.RemoveAll(_ => !cut.Keeps(chance)) > 0;
         Sync();
         _entries = new SortedDictionary<string, object>(_durable, StringComparer.Ordinal);
+        _byName = new Dictionary<string, object>(_durable, StringComparer.Ordinal);
         foreach (object item in _entries.Values)
         {
             cut.HasLostContent |= item is MemoryFile file && file.CutPower(cut);
@@ -81,6 +89,10 @@ internal sealed class MemoryFolder
     private void Change(object item, string? oldName, string? name)
     {
         Apply(_entries, item, oldName, name);
+        if (oldName is not null)
+            _byName.Remove(oldName);
+        if (name is not null)
+            _byName[name] = item;
         _pending.Add((item, oldName, name));
     }
 }

@@ -141,8 +141,11 @@ internal sealed class ProcessFiles(MemoryDisk disk, CallFaults faults, TimeProvi
     private object? Find(string path)
     {
         object? found = disk.Root;
-        foreach (string name in path.Split(Slashes, StringSplitOptions.RemoveEmptyEntries))
-            found = (found as MemoryFolder)?.Entries.GetValueOrDefault(name);
+        foreach (Range name in path.AsSpan().SplitAny(Slashes))
+        {
+            if (!path.AsSpan(name).IsEmpty)
+                found = (found as MemoryFolder)?.Find(path.AsSpan(name));
+        }
         return found;
     }
 

@@ -30,10 +30,11 @@ internal sealed class SortedRows : IKeyValueImage
         {
             foreach ((bool isPut, byte[] key, byte[] other) in changes)
             {
-                foreach (Row old in isPut ? [new Row(key, [])] : Between(key, other))
-                    _rows.Remove(old);
-                if (isPut)
-                    _rows.Add(new Row(key, other));
+                var row = new Row(key, other);
+                if (!isPut)
+                    _rows.ExceptWith(Between(key, other));
+                else if (!_rows.Add(row) && _rows.Remove(row))
+                    _rows.Add(row);
             }
         }
     }

@@ -11,13 +11,14 @@ internal static class FileAudit
     /// <summary>The segments that the two logs of an archive keep open, and the lock and the database of its node.</summary>
     private const int OpenBesideLogMax = 16;
 
+    /// <summary>The segment that is being written, and the last one with entries if that has none yet.</summary>
+    private const int SegmentsLeftMax = 2;
+
     /// <summary>Nobody waits for a longer retention to pass.</summary>
     private static readonly Duration RetentionMax = Duration.FromMilliseconds(500);
 
-    /// <summary>Describes them as clauses.</summary>
-    /// <param name="stores">The stores of a running node.</param>
-    /// <param name="experiment">The scenario.</param>
-    public static IEnumerable<string> Leftovers(StoresOnFiles stores, ExperimentDefinition experiment)
+    /// <summary>Describes the files that a running node should have closed, as clauses.</summary>
+    public static IEnumerable<string> Open(StoresOnFiles stores)
     {
         NodeId node = stores.Settings.Node;
         HashSet<MemoryFile> present = [.. FilesIn(stores.Data!)];
@@ -26,11 +27,16 @@ internal static class FileAudit
         int open = stores.OpenFiles.Count() - FilesIn((MemoryFolder)stores.Data!.Entries["log"]).Count();
         if (open > OpenBesideLogMax)
             yield return $"{node} keeps {open} files open beside its log";
+    }
+
+    /// <summary>Describes the segments that a running node should have deleted from its archive, as clauses.</summary>
+    public static IEnumerable<string> Expired(StoresOnFiles stores, ExperimentDefinition experiment)
+    {
         if (stores.Feed is null || !(experiment.Storage.Retention <= RetentionMax))
             yield break;
-        int segments = ((MemoryFolder)stores.Data.Entries[FolderDamage.Archive]).Entries.Keys.Count(name => char.IsAsciiDigit(name[0]));
-        if (segments > 2)
-            yield return $"the archive of {node} has {segments} segments, although its retention has passed";
+        int segments = ((MemoryFolder)stores.Data!.Entries[FolderDamage.Archive]).Entries.Keys.Count(name => char.IsAsciiDigit(name[0]));
+        if (segments > SegmentsLeftMax)
+            yield return $"the archive of {stores.Settings.Node} has {segments} segments, although its retention has passed";
     }
 
     private static IEnumerable<MemoryFile> FilesIn(MemoryFolder folder) => folder.Entries.Values.OfType<MemoryFile>()

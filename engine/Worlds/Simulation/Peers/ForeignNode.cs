@@ -99,7 +99,9 @@ internal sealed partial class ForeignNode(SimulatedNode node, FullDetail world, 
     /// <summary>The node has found that it differs from its network, and stops.</summary>
     public void OnRefusal(Exception refusal)
     {
-        node.StopSoon();
+        // A ledger that contradicts its own trail also throws, and its actor must live to report that.
+        if (!refusal.Message.Contains("when it first executed", StringComparison.Ordinal))
+            node.StopSoon();
         if (NamedEntry().Match(refusal.Message) is not { Success: true } match)
             return;
         long named = long.Parse(match.Groups["entry"].ValueSpan, CultureInfo.InvariantCulture);

@@ -56,7 +56,16 @@ internal sealed class WarningAudit(SimulatedNode node, FullDetail world, IOperat
             world.Note($"{Property}: {node.Id} warns without a cause: {text}");
     }
 
-    private bool IsExplained(string warning) => warning.StartsWith("cannot ", StringComparison.Ordinal)
-        ? node.Stores.Errors.Count > 0 || Repairs.Contains(FolderPart.Segment)
-        : Repairs.Any(part => part is FolderPart.Foreign or FolderPart.Results);
+    private bool IsExplained(string warning)
+    {
+        bool Says(string words) => warning.Contains(words, StringComparison.Ordinal);
+        if (Says("cannot record") || Says("cannot give"))
+            return node.Stores.Errors.Count > 0 || Repairs.Contains(FolderPart.Segment);
+        if (Says("matches its digest"))
+            return world.Experiment.Simulation.DamagedBodies > 0;
+        // A leader that has been deposed without knowing it lacks entries for a moment.
+        if (Says("which the leader"))
+            return !world.IsCalm;
+        return Says("so the two ignore each other") && Repairs.Any(part => part is FolderPart.Foreign or FolderPart.Results);
+    }
 }

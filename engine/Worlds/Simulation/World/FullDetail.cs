@@ -114,7 +114,10 @@ internal sealed class FullDetail
 
     /// <summary>What the nodes of an idle network have yet to let go of, or to tell their operators.</summary>
     private IEnumerable<string> Leftovers => _atRest.SelectMany(audit => audit.Leftovers)
-        .Concat(_world.Nodes.Where(node => node.IsUp).SelectMany(LeftoversOf)).Concat(_traffic.Backlog).Concat(_calm?.Backlog ?? []);
+        .Concat(_world.Nodes.Where(node => node.IsUp).SelectMany(LeftoversOf)).Concat(_traffic.Backlog).Concat(_calm?.Backlog ?? [])
+        .Concat(RunningStores.SelectMany(stores => FileAudit.Expired(stores, Experiment))).Concat(RunningStores.SelectMany(FileAudit.Open));
+
+    private IEnumerable<StoresOnFiles> RunningStores => _world.Nodes.Where(node => node.IsUp).Select(node => (StoresOnFiles)node.Stores);
 
     /// <summary>Records a violation, if there is one and safety is checked.</summary>
     public void Note(string? violation) => Recorder.Safety.Note(Experiment.SafetyChecks ? violation : null);
@@ -186,7 +189,7 @@ internal sealed class FullDetail
     {
         if (node.Container.Memory.UsedBy(node.Index, MemoryAccount.Mempool).Bytes > 0)
             yield return $"the mempool of {node.Id} holds memory, although no transaction is open";
-        foreach (string clause in _warnings[node.Id].Backlog.Concat(FileAudit.Leftovers((StoresOnFiles)node.Stores, Experiment)))
+        foreach (string clause in _warnings[node.Id].Backlog)
             yield return clause;
     }
 
