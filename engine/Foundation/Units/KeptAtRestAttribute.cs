@@ -2,7 +2,7 @@ namespace Aurigraph.Units;
 
 /// <summary>Says how much a field of a node may hold while its network has nothing to do. At the end of each seed, <c>fuzz</c> requires
 /// every list, queue, set and dictionary to be empty unless it has this attribute or is keyed by nodes, so that it finds leaks. It looks at
-/// a counter or an array only if that has the attribute.</summary>
+/// a counter, an array or a single object only if that has the attribute.</summary>
 /// <param name="most">The largest count, length or value; not negative.</param>
 [AttributeUsage(AttributeTargets.Field)]
 public sealed class KeptAtRestAttribute(int most = int.MaxValue) : Attribute

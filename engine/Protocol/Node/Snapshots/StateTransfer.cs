@@ -27,6 +27,7 @@ internal sealed class StateTransfer
 
     // If a snapshot is a copy of all balances in memory: the nodes that wait for the next copy. Otherwise null.
     private readonly List<NodeId>? _sharers;
+    [KeptAtRest(0)]
     private RestoreState? _arrived;
 
     // When the latest timer is due; Never when none is armed.

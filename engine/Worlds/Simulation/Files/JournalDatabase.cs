@@ -35,6 +35,9 @@ internal sealed class JournalDatabase : IKeyValueDatabase
         _journal = WriteAnew();
     }
 
+    /// <summary>Whether a file has its content from this stand-in, so that damage to it says nothing about a real engine.</summary>
+    public static bool Owns(string name) => name is Manifest or Journal or "CURRENT";
+
     /// <summary>Opens the database in a folder, or creates one.</summary>
     /// <exception cref="IOException">A file call failed.</exception>
     public static JournalDatabase Open(StorePath folder)

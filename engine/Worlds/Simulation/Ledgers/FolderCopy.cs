@@ -11,7 +11,7 @@ namespace Aurigraph.Simulation.Ledgers;
 /// <param name="draws">The source of randomness of those processes.</param>
 internal sealed class FolderCopy(StoresOnFiles stores, SeededGenerator draws)
 {
-    /// <summary>Changes a new copy, opens it, and reads from it before its process ends.</summary>
+    /// <summary>Changes a new copy, opens it, reads from it, and closes it as a node does that is stopped.</summary>
     /// <exception cref="StorageException">The copy is refused.</exception>
     public T Read<T>(NodeStorageSettings settings, Action<MemoryFolder> change, Func<NodeStorage, T> read)
     {
@@ -23,7 +23,11 @@ internal sealed class FolderCopy(StoresOnFiles stores, SeededGenerator draws)
         SimulatedProcess process = stores.NewProcessOn(disk, draws);
         try
         {
-            return read(StorageProvider.Open(process.At(stores.Folder.Text), settings, ExceptionDispatchInfo.Throw, process.Time));
+            NodeStorage storage = StorageProvider.Open(process.At(stores.Folder.Text), settings, ExceptionDispatchInfo.Throw, process.Time);
+            T found = read(storage);
+            // A simulated machine does all work at once.
+            bool isClosed = storage.DisposeAsync().AsTask().IsCompletedSuccessfully && !((ProcessFiles)process.Files).OpenFiles.Any();
+            return isClosed ? found : throw new InvariantException(settings.Node, "its stores do not close all their files");
         }
         finally
         {

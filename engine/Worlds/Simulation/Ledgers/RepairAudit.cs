@@ -23,7 +23,7 @@ internal sealed class RepairAudit(StoresOnFiles stores, SeededGenerator draws)
         try
         {
             long end = EndAfter(MoveAside);
-            return stores.Feed is null || end == EndAfter(_ => { }) ? null
+            return stores.Feed is null || end >= stores.Storage.ArchiveEnd ? null
                 : $"{ArchiveAudit.Property}: after a repair, the archive of {Node} would end at entry {end}";
         }
         catch (StorageException refusal)

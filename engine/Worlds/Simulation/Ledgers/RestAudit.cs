@@ -43,11 +43,11 @@ internal sealed class RestAudit
 
     private static long SizeOf(object? value) => value switch
     {
+        null => 0,
         ICollection items => items.Count,
-        IEnumerable items => items.Cast<object>().LongCount(),
         long number => number,
         int number => number,
-        _ => 0,
+        _ => value.GetType().GetProperty(nameof(ICollection.Count))?.GetValue(value) as int? ?? 1,
     };
 
     private static bool IsNodeCode(Type? type) => type is { Namespace: not null } && NodeCode.Contains(type.Assembly);

@@ -142,7 +142,7 @@ internal sealed partial class StoresOnFiles : INodeStores
             Peers = _settings.Peers with { NewestVersion = _node.NewestVersion },
             Application = HasChangedRules ? new ChangedRules(_settings.Application!) : _settings.Application,
         };
-        return (started, _world.Complete(_node, own));
+        return (started, _world.Complete(_node, started, own));
     }
 
     /// <inheritdoc/>

@@ -1,6 +1,7 @@
 using Akka.Actor;
 using Aurigraph.Experiment;
 using Aurigraph.Experiment.Faults;
+using Aurigraph.Node;
 using Aurigraph.Node.Batches;
 using Aurigraph.Node.Ledger;
 using Aurigraph.Node.Ports;
@@ -123,12 +124,14 @@ internal sealed class FullDetail
     public void Note(string? violation) => Recorder.Safety.Note(Experiment.SafetyChecks ? violation : null);
 
     /// <summary>Completes the ports of a node that starts.</summary>
-    public NodePorts Complete(SimulatedNode node, NodePorts ports)
+    public NodePorts Complete(SimulatedNode node, NodeSettings settings, NodePorts ports)
     {
         if (!node.IsForeign)
             Ledger.OnState(node.Id, ports.State.Recover() ?? LedgerState.Empty);
         var audits = new ProbeChain(new ProbeChain(Ledger, _readiness), new ProbeChain(new LimitAudit(Experiment, Note), _journal));
         audits = _calm is null ? audits : new ProbeChain(audits, _calm);
+        if (settings is { Executes: true, WholeCheckpointEntries: null } && ports.State.IsDurable)
+            audits = new ProbeChain(audits, new BufferAudit(settings, ports.State, Note));
         return ports with
         {
             Network = new EncodingPort(node.Id, ports.Network, _frames, _traffic),
@@ -160,7 +163,8 @@ internal sealed class FullDetail
     }
 
     /// <summary>Audits a network that has settled. Two nodes that execute are asked for all accounts, and their folders are opened
-    /// again. The folder of one node of each role is repaired. With more nodes, a run would mostly audit.</summary>
+    /// again. Copies of the folder of one node of each role are repaired, damaged and given other settings.
+    /// With more nodes, a run would mostly audit.</summary>
     public void Audit()
     {
         const int AuditedMax = 2;
@@ -178,7 +182,8 @@ internal sealed class FullDetail
         foreach (SimulatedNode node in running.OrderBy(_ => _draws.NextUInt64()).DistinctBy(node => node.Id.Role))
         {
             var stores = (StoresOnFiles)node.Stores;
-            Note(new RepairAudit(stores, _draws).Run() ?? new SettingsAudit(stores, Ledger, _draws).Run());
+            Note(new RepairAudit(stores, _draws).Run() ?? new SettingsAudit(stores, Ledger, _draws).Run()
+                ?? new RecoveryAudit(stores, Ledger, _draws).Run());
         }
         // Nodes of one role run the same code, and a validator differs most by whether it leads.
         _atRest = [.. _world.Nodes.Where(node => node.IsUp).OrderBy(_ => _draws.NextUInt64())

@@ -56,7 +56,7 @@ public sealed class ArchiveFeed : IArchive, IStateStore, INodeProbe
     public long Expired => _archive.Extent.Expired;
 
     /// <inheritdoc cref="ArchiveLog.HasUnknownAges"/>
-    internal bool HasUnknownAges => _archive.HasUnknownAges;
+    public bool HasUnknownAges => _archive.HasUnknownAges;
 
     /// <summary>Returns a reader that begins at the first archived entry with this index or a later one.</summary>
     public ArchiveReader ReadFrom(long index) => new(_archive, index);

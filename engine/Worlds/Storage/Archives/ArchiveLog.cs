@@ -54,7 +54,8 @@ internal sealed partial class ArchiveLog : IDisposable
         var found = SegmentFolder.Read(_folder, present, _catalog.Segments, new ArchiveRecords(_spans), notes);
         // A crash leaves entries in at most two segments after the catalog. With more, the catalog is lost, or a release has run that
         // counts no time. Empty segments prove nothing: each start that fails adds one, perhaps with a wrong clock.
-        HasUnknownAges = _catalog.HasDroppedAges || _spans.LastSegment > _catalog.Segments.Last + 2;
+        // Nor do the segments that the retention has deleted, perhaps with all that the catalog describes.
+        HasUnknownAges = _catalog.HasDroppedAges || _spans.LastSegment > Math.Max(_catalog.Segments.Last, present.First - 1) + 2;
         TakeConfirmedAges(present, now, notes);
         _log = SegmentLog.Open(_folder, _settings, _counters, found);
         foreach (ArchiveSpan span in _catalog.Spans)
