@@ -255,10 +255,12 @@ public sealed class BatchOrdering
     }
 
     /// <summary>Does what is due from time to time. Call this about twice a second.</summary>
-    public void CheckTimeouts(VirtualTime now)
+    /// <param name="now">The current time.</param>
+    /// <param name="unnamed">Lists the bodies on disk that no stored entry names. Called about every 30 s.</param>
+    public void CheckTimeouts(VirtualTime now, Func<IEnumerable<BatchReference>> unnamed)
     {
         _writes.Continue(now);
-        _exchange.DropUnreferencedBodies(IsNamed, now);
+        _exchange.DropUnreferencedBodies(IsNamed, () => StraysAmong(unnamed()), now);
         if (++_checks % CreditRepeatChecks == 0)
             _exchange.RepeatCredits();
     }
@@ -269,6 +271,21 @@ public sealed class BatchOrdering
             _sequencer.BodyReady(held, now);
         else
             _gate.BodyReady(held, now);
+    }
+
+    /// <summary>A snapshot replaces entries, but leaves their bodies on disk. The log deletes its files in their order, so one such body
+    /// would keep all later files.</summary>
+    private BatchId[] StraysAmong(IEnumerable<BatchReference> unnamed)
+    {
+        BatchId[] past = [.. unnamed.Select(body => body.Id).Where(id => _applied.IsPast(id) && !IsNamed(id) && _bodies.Find(id) is null)];
+        // An entry may be applied before it is stored.
+        HashSet<BatchId> logged = [];
+        for (LogIndex index = _core.FirstIndex; past.Length > 0 && index <= _core.LastIndex; index = index.Next)
+        {
+            if (_core.Entry(index).Payload is BatchPayload batch)
+                logged.Add(batch.Reference.Id);
+        }
+        return [.. past.Where(id => !logged.Contains(id))];
     }
 
     /// <summary>A body can arrive after a snapshot has covered its batch. Nothing will apply it, so it must expire.</summary>

@@ -19,7 +19,7 @@ public interface ILogStore
     /// <paramref name="completion"/> to <paramref name="replyTo"/> once it is durable.</summary>
     void SaveDiskGeneration(DiskGeneration diskGeneration, IActorRef replyTo, object completion);
 
-    /// <summary>Returns what earlier incarnations of this node made durable.</summary>
+    /// <summary>Returns what this node and its earlier incarnations have stored.</summary>
     RecoveredLog Recover();
 
     /// <summary>Stores a higher incarnation number. Sends <paramref name="completion"/> to <paramref name="replyTo"/> once it is
@@ -55,5 +55,5 @@ public interface ILogStore
 /// <summary>What earlier incarnations made durable.</summary>
 /// <param name="Incarnation">The last durable incarnation number; 0 for a node that never ran.</param>
 /// <param name="State">Hard state and entries, without their bodies; null when none was ever written.</param>
-/// <param name="Bodies">Bodies durable on this node.</param>
+/// <param name="Bodies">The durable bodies that no entry names.</param>
 public sealed record RecoveredLog(long Incarnation, RestoredState? State, IReadOnlyCollection<BatchReference> Bodies);

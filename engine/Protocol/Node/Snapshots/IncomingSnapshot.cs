@@ -20,6 +20,9 @@ internal sealed class IncomingSnapshot(AccountSettings? accounts, IAccountStagin
     [KeptAtRest(0)]
     private byte[] _content = [];
 
+    /// <summary>The last index of the snapshot that is being assembled; null if none is.</summary>
+    public LogIndex? Index => _mark?.Index;
+
     /// <summary>Bytes of a snapshot that have arrived; 0 for another than the one being assembled.</summary>
     public long ReceivedOf(SnapshotMark mark) => _mark is not null && _mark.Index == mark.Index && _mark.Term == mark.Term ? _received : 0;
 

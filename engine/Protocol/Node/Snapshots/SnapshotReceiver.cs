@@ -15,8 +15,13 @@ namespace Aurigraph.Node.Snapshots;
 /// <param name="owner">The actor that this runs on.</param>
 internal sealed class SnapshotReceiver(IncomingSnapshot snapshot, IStateStore? store, NodeLink link, IActorRef owner)
 {
+    /// <summary>A sender that is silent for so many checks has given up.</summary>
+    private const int SilentChecksMax = 20;
+
     [KeptAtRest(0)]
     private long _waitingBytes;
+
+    private int _silentChecks;
 
     /// <summary>Size of the largest chunk in bytes.</summary>
     public long PartBytesMax { get; init; } = SnapshotPart.BytesMax;
@@ -28,6 +33,7 @@ internal sealed class SnapshotReceiver(IncomingSnapshot snapshot, IStateStore? s
     /// <exception cref="FormatException">The chunks do not form a valid state.</exception>
     public RestoreState? Take(NodeId from, SnapshotChunk chunk)
     {
+        _silentChecks = 0;
         long before = snapshot.ReceivedOf(chunk.Mark);
         long received = _waitingBytes < WaitingBytesMax ? snapshot.Take(chunk).Received : before;
         if (received >= chunk.Total)
@@ -43,6 +49,14 @@ internal sealed class SnapshotReceiver(IncomingSnapshot snapshot, IStateStore? s
         else
             Confirm(from, chunk.Mark, Math.Max(0, received - _waitingBytes)); // For a repeated chunk, this is a sign of life.
         return null;
+    }
+
+    /// <summary>Frees the memory of an unfinished snapshot that the node no longer needs. Call it about twice a second.</summary>
+    /// <param name="applied">The last entry that the node has applied.</param>
+    public void Check(LogIndex applied)
+    {
+        if (snapshot.Index <= applied && ++_silentChecks >= SilentChecksMax)
+            snapshot.Clear();
     }
 
     private void OnStaged(NodeId from, SnapshotMark mark, long received, long fresh)

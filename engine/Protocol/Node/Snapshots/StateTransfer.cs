@@ -59,10 +59,11 @@ internal sealed class StateTransfer
     /// <summary>What the receivers of snapshots need of the log until they have caught up.</summary>
     public IEnumerable<LogClaim> Claims => _catchUps.Claims;
 
-    /// <summary>Notes how far the receivers of snapshots have come, and ends the pauses that are over.</summary>
+    /// <summary>Notes how far the receivers of snapshots have come, and ends the pauses and transfers that are over.</summary>
     /// <param name="confirmedBy">The last index that a node has confirmed; 0 if unknown.</param>
     public void CheckCatchUps(Func<NodeId, LogIndex> confirmedBy)
     {
+        _incoming.Check(_core.AppliedIndex);
         _catchUps.Update(_courier.IsSendingTo, confirmedBy, _core.AppliedIndex - (_settings.Replica.RetainedEntries / 2), _clock.Now);
         // The core waits for news of a snapshot that was held. It asks again if the node still needs one.
         foreach (NodeId node in _pauses.Release(confirmedBy, _clock.Now))

@@ -326,6 +326,7 @@ internal sealed class StreamSubscriberActor : UntypedActor
         if (!_hasPassedOnCredit)
             SendCredit();
         _hasPassedOnCredit = false;
+        _snapshot.Check(_applied);
         // Only the validator that sent the snapshot keeps the entries after it, so the node stays with it however long restoring takes.
         if (!_restoring)
             CheckPublisher();

@@ -279,14 +279,17 @@ internal sealed class BodyExchange(
 
     /// <summary>Drops old bodies that nothing refers to: their origin is gone or has restarted.</summary>
     /// <param name="isNamed">Whether something refers to a batch.</param>
+    /// <param name="strays">Lists bodies that are only on disk, and that no entry can need any more.</param>
     /// <param name="now">The current time.</param>
-    public void DropUnreferencedBodies(Func<BatchId, bool> isNamed, VirtualTime now)
+    public void DropUnreferencedBodies(Func<BatchId, bool> isNamed, Func<BatchId[]> strays, VirtualTime now)
     {
         Duration retention = settings.Constants.Of(NodeConstant.UnreferencedBodyMs, UnreferencedRetention) * settings.Slowdown;
         if (now - _sweptAt < retention)
             return;
         _sweptAt = now;
-        foreach (BatchId id in bodies.Expire(now - retention, isNamed))
+        BatchId[] dropped = strays();
+        Array.ForEach(dropped, bodies.Forget);
+        foreach (BatchId id in dropped.Concat(bodies.Expire(now - retention, isNamed)))
             output(new DropBody(id));
     }
 

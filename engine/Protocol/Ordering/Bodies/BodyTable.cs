@@ -169,6 +169,13 @@ internal sealed class BodyTable(IBodyMemory memory)
             Release(id);
     }
 
+    /// <summary>A body that is not in memory is dropped from the disk.</summary>
+    public void Forget(BatchId id)
+    {
+        _durable.Remove(id);
+        _recovered.Remove(id);
+    }
+
     /// <summary>Drops bodies that arrived before a time and have no reference. Returns their IDs.</summary>
     public IReadOnlyList<BatchId> Expire(VirtualTime before, Func<BatchId, bool> isNamed)
     {

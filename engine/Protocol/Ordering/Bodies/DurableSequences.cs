@@ -37,8 +37,8 @@ internal sealed class DurableSequences
 
     private sealed class Runs
     {
-        // Ascending, and with a gap between any two.
-        [KeptAtRest]
+        // Ascending, and with a gap between any two. Only snapshots and dropped bodies leave gaps.
+        [KeptAtRest(50)]
         private readonly List<(long First, long Last)> _runs = [];
 
         public int Count => _runs.Count;

@@ -24,9 +24,6 @@ internal sealed class CalmAudit(SimulatedWorld world, Action<string?> note) : IN
     /// <summary>An entry has a record for its body, one for itself and one for its commit.</summary>
     private const int SegmentsPerEntry = 3;
 
-    /// <summary>How often a client may give up before there is a leader.</summary>
-    private const int TimeoutsOfFirstElection = 2;
-
     /// <summary>The time for which a batch may wait for a core and for its digest.</summary>
     private static readonly Duration BatchSlack = Duration.FromMilliseconds(60);
 
@@ -42,9 +39,13 @@ internal sealed class CalmAudit(SimulatedWorld world, Action<string?> note) : IN
         && experiment.Network is { Links: [], Default: { Loss: 0 } link } && link.Latency.Mean <= LatencyMax;
 
     /// <summary>A history in which nothing is answered is linearizable too. Returns the violation, if any.</summary>
-    public static string? Unanswered(OperationFigures operations) => operations.Failed + operations.Unknown
-        > (operations.Clients * TimeoutsOfFirstElection) + (operations.Invoked / 10)
-        ? $"{Property}: only {operations.Completed} of {operations.Invoked} operations are answered" : null;
+    public static string? Unanswered(OperationFigures operations)
+    {
+        // Some operations come before the first leader, and a compare-and-set that finds another value counts as failed.
+        bool areTooFew = operations.Completed < (operations.Invoked / 2) - (2 * operations.Clients)
+            || operations.Unknown > 1 + (operations.Invoked / 10);
+        return areTooFew ? $"{Property}: only {operations.Completed} of {operations.Invoked} operations are answered" : null;
+    }
 
     /// <inheritdoc/>
     public void On(NodeEvent nodeEvent)

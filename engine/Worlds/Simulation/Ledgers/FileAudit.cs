@@ -39,6 +39,15 @@ internal static class FileAudit
             yield return $"the archive of {stores.Settings.Node} has {segments} segments, although its retention has passed";
     }
 
+    /// <summary>Describes the bodies that a running node should have dropped, as clauses. One such body keeps all later files of the
+    /// log.</summary>
+    public static IEnumerable<string> Strays(StoresOnFiles stores, ExperimentDefinition experiment)
+    {
+        bool dropsSoon = experiment.Simulation.Constants.Of(NodeConstant.UnreferencedBodyMs, Duration.FromSeconds(1)) <= RetentionMax;
+        if (dropsSoon && stores.Log.Recover().Bodies.FirstOrDefault() is { } stray)
+            yield return $"the log of {stores.Settings.Node} keeps the body of {stray.Id}, which no entry names";
+    }
+
     private static IEnumerable<MemoryFile> FilesIn(MemoryFolder folder) => folder.Entries.Values.OfType<MemoryFile>()
         .Concat(folder.Entries.Values.OfType<MemoryFolder>().SelectMany(FilesIn));
 }

@@ -1,10 +1,12 @@
 using System.Globalization;
 using Aurigraph.Applications.Schedules;
 using Aurigraph.Consensus;
+using Aurigraph.Consensus.Log;
 using Aurigraph.Experiment;
 using Aurigraph.Ordering.Batches;
 using Aurigraph.Simulation.Files;
 using Aurigraph.Simulation.Storage;
+using Aurigraph.Simulation.World;
 using Aurigraph.Storage;
 using Aurigraph.Storage.Folders;
 using Aurigraph.Units;
@@ -14,9 +16,9 @@ namespace Aurigraph.Simulation.Ledgers;
 /// <summary>Starts copies of a data folder with a changed scenario, as after a typing error or an upgrade of the application. The folder
 /// must refuse a change that would give its data another meaning, and accept one that concerns only later entries.</summary>
 /// <param name="stores">The stores of a running node in a network that has settled.</param>
-/// <param name="ledger">Has the committed entries.</param>
+/// <param name="world">Has the committed entries.</param>
 /// <param name="draws">Chooses the changes.</param>
-internal sealed class SettingsAudit(StoresOnFiles stores, LedgerAudit ledger, SeededGenerator draws)
+internal sealed class SettingsAudit(StoresOnFiles stores, FullDetail world, SeededGenerator draws)
 {
     private const string SettingsFile = "settings";
     private const int TrialsMax = 2;
@@ -25,14 +27,13 @@ internal sealed class SettingsAudit(StoresOnFiles stores, LedgerAudit ledger, Se
 
     private LedgerSettings Own => stores.Settings.Ledger!;
 
-    private long Committed => ledger.Entries.Count - 1;
+    private long Committed => world.Ledger.Entries.Count - 1;
 
     /// <summary>The entry of the stored balances; 0 if there are none.</summary>
     private long Stored => Node.Role == NodeRole.Slim || stores.Settings.Engine == StateEngine.Memory ? 0
         : stores.State.Recover()?.Applied.Value ?? 0;
 
-    private EntryFacts[] LoggedBatches => [.. stores.Durable.Entries
-        .Select(entry => ledger.Entries.ElementAtOrDefault((int)entry.Index.Value)).OfType<EntryFacts>().Where(facts => facts.Batch is not null)];
+    private IEnumerable<LogEntry> LoggedBatches => stores.Durable.Entries.Where(entry => entry.Payload is BatchPayload);
 
     /// <summary>Returns the violation, if any.</summary>
     public string? Run()
@@ -55,12 +56,11 @@ internal sealed class SettingsAudit(StoresOnFiles stores, LedgerAudit ledger, Se
     /// <summary>The changes that the data shows by itself.</summary>
     private IEnumerable<Trial> Evident()
     {
-        long transfer = Own.TransactionSize + Own.Crypto.SignatureSize.Bytes;
-        if (Own.Application.Length == 0 && LoggedBatches.Any(facts => facts.Batch!.Bytes == facts.Batch.Count * transfer))
+        if (world.Experiment.Workload.Mix is null && LoggedBatches.Any())
             yield return new("another size of transactions", Own with { TransactionSize = Own.TransactionSize + 1 });
         if (Node.Role == NodeRole.Validator)
             yield return new("another protocol", Own with { Protocol = OrderingProtocols.All.First(other => other != Own.Protocol) });
-        if (ledger.Entries[(int)Stored].Hash != ledger.Entries[0].Hash)
+        if (world.Ledger.Entries[(int)Stored].Hash != world.Ledger.Entries[0].Hash)
             yield return new("too few accounts", Own with { Accounts = Own.Accounts with { Count = 2 } });
         if (Stored > 0 && stores.Durable.BeginIndex.Value > 1 && Node.Role == NodeRole.Validator)
         {
@@ -83,7 +83,7 @@ internal sealed class SettingsAudit(StoresOnFiles stores, LedgerAudit ledger, Se
         yield return new("a later call that is skipped", Skipping(skipped.Append(new(Committed + 1, 0))), IsAllowed: true);
         if (version > 1)
             yield return new("an older version", Own with { Application = $"{name} {version - 1}", Schedule = new([], skipped) });
-        long known = Math.Max(Stored, stores.Durable.Entries.LastOrDefault(entry => entry.Payload is BatchPayload)?.Index.Value ?? 0);
+        long known = Math.Max(Stored, LoggedBatches.LastOrDefault()?.Index.Value ?? 0);
         if (known > begins)
             yield return new("a new version for an entry that it has", UpgradedAfter(known - 1));
         if (Stored > 0 && !skipped.Contains(new(Stored, 0)))

@@ -116,7 +116,8 @@ internal sealed class FullDetail
     /// <summary>What the nodes of an idle network have yet to let go of, or to tell their operators.</summary>
     private IEnumerable<string> Leftovers => _atRest.SelectMany(audit => audit.Leftovers)
         .Concat(_world.Nodes.Where(node => node.IsUp).SelectMany(LeftoversOf)).Concat(_traffic.Backlog).Concat(_calm?.Backlog ?? [])
-        .Concat(RunningStores.SelectMany(stores => FileAudit.Expired(stores, Experiment))).Concat(RunningStores.SelectMany(FileAudit.Open));
+        .Concat(RunningStores.SelectMany(stores => FileAudit.Expired(stores, Experiment)))
+        .Concat(RunningStores.SelectMany(stores => FileAudit.Strays(stores, Experiment))).Concat(RunningStores.SelectMany(FileAudit.Open));
 
     private IEnumerable<StoresOnFiles> RunningStores => _world.Nodes.Where(node => node.IsUp).Select(node => (StoresOnFiles)node.Stores);
 
@@ -182,7 +183,7 @@ internal sealed class FullDetail
         foreach (SimulatedNode node in running.OrderBy(_ => _draws.NextUInt64()).DistinctBy(node => node.Id.Role))
         {
             var stores = (StoresOnFiles)node.Stores;
-            Note(new RepairAudit(stores, _draws).Run() ?? new SettingsAudit(stores, Ledger, _draws).Run()
+            Note(new RepairAudit(stores, _draws).Run() ?? new SettingsAudit(stores, this, _draws).Run()
                 ?? new RecoveryAudit(stores, Ledger, _draws).Run());
         }
         // Nodes of one role run the same code, and a validator differs most by whether it leads.
