@@ -13,9 +13,6 @@ public sealed partial class DrawnKeysTests
         ("It is another way to write a time that is drawn.", ["workload.mix[].cpu("]),
         ("Every simulated seed needs it, or could pass without executing anything.", ["simulation.closing"]),
         ("It has only one value in this version.", ["consensus.groups"]),
-        ("Only a program with an application of its own has a choice, and all its seeds select that one.", ["application"]),
-        ("It needs an application of the user's own, whose seeds draw it.", ["simulation.changedCalls"]),
-        ("It names entries and earlier code of one ledger with its own application. `fuzz FILE` keeps it.", ["execution"]),
         ("It is replaced by the faults that it draws.", ["chaos"]),
         ("It only takes cores or memory from a host, as drawn `slow` and `memory` faults do.",
             ["deployment.infrastructure", "workload.client.host"]),
@@ -55,7 +52,8 @@ public sealed partial class DrawnKeysTests
 
         string[] missing = [.. keys.Select(Plain).Distinct(StringComparer.Ordinal).Where(key => values[key].Count() < 2)];
 
-        Assert.True(missing.Length == 0, $"Draw these keys in engine/Tools/Fuzzing/Drawing, or say here why not: {string.Join(", ", missing)}");
+        Assert.True(missing.Length == 0,
+            $"Draw these keys in engine/Tools/Fuzzing/Drawing, or say here why not: {string.Join(", ", missing)}");
     }
 
     [Fact]

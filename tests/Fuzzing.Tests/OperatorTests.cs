@@ -24,7 +24,7 @@ public sealed class OperatorTests
 
         """;
 
-    public static TheoryData<FolderPart> Parts => [.. Enum.GetValues<FolderPart>()];
+    public static TheoryData<FolderPart> Parts => [.. Enum.GetValues<FolderPart>().Except([FolderPart.Results])];
 
     [Theory]
     [MemberData(nameof(Parts))]
@@ -35,6 +35,35 @@ public sealed class OperatorTests
         SeedRun run = Run($"faults: [{{ at: 1.5s, crash: {node}, restartAfter: 10ms, repair: {part.ToString().ToLowerInvariant()} }}]");
 
         Assert.Null(run.Finding);
+    }
+
+    [Theory]
+    [InlineData("10ms")]
+    [InlineData("1.5s")]
+    public void A_node_whose_application_gives_other_results_stops_and_is_replaced(string at)
+    {
+        SeedRun run = Run($"faults: [{{ at: {at}, crash: business-1, restartAfter: 10ms, repair: results }}]",
+            "application=trial-tokens", "workload.submitTo=validator");
+
+        Assert.Null(run.Finding);
+        Assert.Equal(1, run.Coverage.Counts.GetValueOrDefault("repair results"));
+    }
+
+    [Fact]
+    public void Nodes_get_past_bodies_that_are_damaged_on_the_way() => Assert.Null(Run("", "simulation.damagedBodies=20%").Finding);
+
+    [Fact]
+    public void A_run_without_faults_needs_no_retry() => Assert.Null(Run("").Finding);
+
+    [Fact]
+    public void A_validator_that_gets_a_snapshot_drops_the_bodies_of_its_old_log()
+    {
+        SeedRun run = Run("faults: [{ at: 0.5s, pause: validator-3, for: 1.4s }]",
+            "consensus.retainedEntries=4", "consensus.electionTimeout=100ms", "consensus.heartbeat=20ms",
+            "simulation.constants=[unreferencedBodyMs=100]");
+
+        Assert.Null(run.Finding);
+        Assert.True(run.Coverage.Counts.GetValueOrDefault("log replaced by snapshot") > 0);
     }
 
     [Fact]

@@ -273,19 +273,19 @@ public sealed class BatchOrdering
             _gate.BodyReady(held, now);
     }
 
-    /// <summary>A snapshot replaces entries, but leaves their bodies on disk. The log deletes its files in their order, so one such body
-    /// would keep all later files.</summary>
+    /// <summary>A snapshot or a new leader replaces entries, but leaves their bodies on disk. The log deletes its files in their order, so
+    /// one such body would keep all later files.</summary>
     private BatchId[] StraysAmong(IEnumerable<BatchReference> unnamed)
     {
-        BatchId[] past = [.. unnamed.Select(body => body.Id).Where(id => _applied.IsPast(id) && !IsNamed(id) && _bodies.Find(id) is null)];
+        BatchId[] unused = [.. unnamed.Select(body => body.Id).Where(id => !IsNamed(id) && !_bodies.WillExpire(id))];
         // An entry may be applied before it is stored.
         HashSet<BatchId> logged = [];
-        for (LogIndex index = _core.FirstIndex; past.Length > 0 && index <= _core.LastIndex; index = index.Next)
+        for (LogIndex index = _core.FirstIndex; unused.Length > 0 && index <= _core.LastIndex; index = index.Next)
         {
             if (_core.Entry(index).Payload is BatchPayload batch)
                 logged.Add(batch.Reference.Id);
         }
-        return [.. past.Where(id => !logged.Contains(id))];
+        return [.. unused.Where(id => !logged.Contains(id))];
     }
 
     /// <summary>A body can arrive after a snapshot has covered its batch. Nothing will apply it, so it must expire.</summary>

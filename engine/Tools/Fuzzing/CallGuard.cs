@@ -52,19 +52,20 @@ internal sealed class CallGuard : IDisposable
             _abort.Dispose();
     }
 
-    private bool Execute(IApplication code, in Transaction transaction, AccountValues values)
+    /// <summary>Runs code of the application for a call. Returns null if the seed must end, now or since an earlier call.</summary>
+    private bool? Run(IApplication code, in Transaction transaction, Func<CopiedCall, bool> work, Func<string, string, string> describe)
     {
         if (Finding is not null)
-            return false;
+            return null;
         var call = new CopiedCall(transaction);
-        (bool isApplied, string? harm) = (false, null);
+        (bool answer, string? harm) = (false, null);
         long allocated = GC.GetAllocatedBytesForCurrentThread();
         // Looks stop a call that goes on allocating, but they may miss one that ends soon.
         bool HasAllocatedTooMuch() => GC.GetAllocatedBytesForCurrentThread() - allocated > AllocatedBytesMax;
         _running = call;
         try
         {
-            ControlledExecution.Run(() => isApplied = code.Execute(call.Transaction, values), _abort.Token);
+            ControlledExecution.Run(() => answer = work(call), _abort.Token);
             harm = HasAllocatedTooMuch() ? TooMuchMemory : null;
         }
         catch (OperationCanceledException) when (_abort.IsCancellationRequested)
@@ -85,11 +86,11 @@ internal sealed class CallGuard : IDisposable
         }
         // A call may return just as it is aborted, and the next call must not get the blame.
         if ((harm ?? _whyAborted) is not { } cause)
-            return isApplied;
-        Finding = new Finding($"application: {CallWords.Kind(code, transaction)} {CallWords.Content(transaction)} {cause}, so it would "
-            + "stop every node. Bound each loop and allocation that depends on a client's data");
+            return answer;
+        Finding = new Finding($"application: {describe($"{CallWords.Kind(code, transaction)} {CallWords.Content(transaction)}", cause)}. "
+            + "Bound each loop and allocation that depends on a client's data");
         _endSeed();
-        return false;
+        return null;
     }
 
     private void Look()
@@ -127,9 +128,10 @@ internal sealed class CallGuard : IDisposable
 
         public void Generate(TransactionDraft draft) => code.Generate(draft);
 
-        public bool Execute(Transaction transaction, AccountValues values) => guard.Execute(code, transaction, values);
+        public bool Execute(Transaction transaction, AccountValues values) => guard.Run(code, transaction,
+            call => code.Execute(call.Transaction, values), (call, harm) => $"{call} {harm}, so it would stop every node") ?? false;
 
-        public bool InvariantHolds(Transaction transaction, AccountValues before, AccountValues after) =>
-            code.InvariantHolds(transaction, before, after);
+        public bool InvariantHolds(Transaction transaction, AccountValues before, AccountValues after) => guard.Run(code, transaction,
+            call => code.InvariantHolds(call.Transaction, before, after), (call, harm) => $"the invariant {harm} after {call}") ?? true;
     }
 }

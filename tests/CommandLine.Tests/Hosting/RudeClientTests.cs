@@ -33,6 +33,7 @@ public sealed class RudeClientTests : IDisposable
         AnyoneMints,
         FreeWithoutFee,
         Loops,
+        InvariantLoops,
         Hoards,
         AsksForTooMuch,
         Caches,
@@ -98,6 +99,14 @@ public sealed class RudeClientTests : IDisposable
     }
 
     [Fact]
+    public async Task An_invariant_that_never_returns_ends_its_seed()
+    {
+        JsonNode result = await FuzzAsync(Bug.InvariantLoops, "wallet.yaml --seeds 2..2", exitCode: 4);
+
+        Assert.StartsWith("application: the invariant runs for more than 5s after `", Assert.Single(Messages(result)));
+    }
+
+    [Fact]
     public async Task A_field_that_changes_is_named() => Assert.Contains("application.own-state: Wallet._fees has changed",
         (await RunAsync(Bug.Caches, "fuzz wallet.yaml --seeds 2..2")).Exits(0).Output, StringComparison.Ordinal);
 
@@ -158,10 +167,15 @@ public sealed class RudeClientTests : IDisposable
             return payer >= cost && (cost >= amount || bug == Bug.OverflowingFee);
         }
 
-        public bool InvariantHolds(Transaction transaction, AccountValues before, AccountValues after) => transaction.Kind == Mint
-            ? transaction.Signer == 0
-            : transaction.Writes[0] == transaction.Signer && after.Total < before.Total
-                && after[transaction.Writes[1]] >= before[transaction.Writes[1]];
+        public bool InvariantHolds(Transaction transaction, AccountValues before, AccountValues after)
+        {
+            for (long turn = 1; turn != 0 && bug == Bug.InvariantLoops;)
+                turn |= 2;
+            return transaction.Kind == Mint
+                ? transaction.Signer == 0
+                : transaction.Writes[0] == transaction.Signer && after.Total < before.Total
+                    && after[transaction.Writes[1]] >= before[transaction.Writes[1]];
+        }
 
         private long Checked(long fee)
         {

@@ -200,6 +200,9 @@ internal sealed class OriginWindow
             if (!_receivers[i].IsLaggard)
                 least = Math.Min(least, _creditedSequences[i]);
         }
+        // With bodies through the leader nobody becomes a laggard, so a validator that is gone would keep all sums.
+        if (!_sendsToAll)
+            least = _creditedSequences.Max();
         if (least == long.MaxValue)
             return;
         int count = (int)Math.Min(least - _firstSequence, _cumulative.Count - 1);

@@ -64,6 +64,8 @@ internal sealed class StateTransfer
     public void CheckCatchUps(Func<NodeId, LogIndex> confirmedBy)
     {
         _incoming.Check(_core.AppliedIndex);
+        if (_arrived?.State.Applied < _core.AppliedIndex)
+            _arrived = null; // The core has refused it.
         _catchUps.Update(_courier.IsSendingTo, confirmedBy, _core.AppliedIndex - (_settings.Replica.RetainedEntries / 2), _clock.Now);
         // The core waits for news of a snapshot that was held. It asks again if the node still needs one.
         foreach (NodeId node in _pauses.Release(confirmedBy, _clock.Now))

@@ -173,8 +173,11 @@ internal sealed class BodyTable(IBodyMemory memory)
     public void Forget(BatchId id)
     {
         _durable.Remove(id);
-        _recovered.Remove(id);
+        Losses++;
     }
+
+    /// <summary>Whether <see cref="Expire"/> looks after a body.</summary>
+    public bool WillExpire(BatchId id) => _held.ContainsKey(id) || _recovered.Contains(id);
 
     /// <summary>Drops bodies that arrived before a time and have no reference. Returns their IDs.</summary>
     public IReadOnlyList<BatchId> Expire(VirtualTime before, Func<BatchId, bool> isNamed)

@@ -162,7 +162,8 @@ internal sealed class DrawnSettings(Swarm swarm, Outline outline)
         string? scheme = swarm.Sometimes("crypto.scheme", "none", "none", "ecdsa-p256", "ml-dsa-44", "ml-dsa-65", "ml-dsa-87");
         bool hasLongSignatures = scheme?.StartsWith("ml-dsa", StringComparison.Ordinal) == true;
         // An outage tests flow control only if it fills the window. A narrow one would not hold a long signature.
-        long bytes = Math.Max(outline.TransactionBytes, outline.Has(Feature.Calls) || outline.Has(Feature.OwnApplication) ? DrawnMix.BytesMin : 0);
+        bool hasCalls = outline.Has(Feature.Calls) || outline.Has(Feature.OwnApplication);
+        long bytes = Math.Max(outline.TransactionBytes, hasCalls ? DrawnMix.BytesMin : 0);
         if (outline.Has(Feature.Outage) && !hasLongSignatures && swarm.Chance("narrow window", 0.7))
             swarm.Always("batching.window", $"{4 * bytes}B", $"{12 * bytes}B");
         else

@@ -56,9 +56,9 @@ internal sealed class ProcessFiles(MemoryDisk disk, CallFaults faults, TimeProvi
         if (!exists && use is FileUse.CreateNew or FileUse.ChangeOrCreate or FileUse.Replace)
             Add(path, new MemoryFile { LastWrite = time.GetUtcNow().UtcDateTime });
         var file = new OpenFile(FileAt(path), faults, time, _open);
-        _open.Add(file);
         if (exists && use == FileUse.Replace)
             file.Length = 0;
+        _open.Add(file);
         return file;
     }
 

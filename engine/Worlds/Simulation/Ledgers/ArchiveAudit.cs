@@ -82,7 +82,7 @@ internal sealed class ArchiveAudit(NodeId node, FullDetail world) : INodeProbe
         if (deletion.FirstSegment <= _lastDeletedSegment)
             world.Note($"{Property}: {node} still has segment {deletion.FirstSegment}, which it has reported as deleted");
         if (deletion.First != _deletedUpTo + 1)
-            world.Note($"{Property}: {node} reports that it deletes from entry {deletion.First}, but its archive began after {_deletedUpTo}");
+            world.Note($"{Property}: {node} says that it deletes from entry {deletion.First}, but has those after {_deletedUpTo}");
         (_lastDeletedSegment, _deletedUpTo) = (deletion.LastSegment, deletion.Last);
     }
 

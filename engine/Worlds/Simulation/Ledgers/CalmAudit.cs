@@ -52,9 +52,9 @@ internal sealed class CalmAudit(SimulatedWorld world, Action<string?> note) : IN
     {
         if (nodeEvent is not BatchClosed { Batch: var batch } || world.Experiment.Batching.Policy == BatchingPolicy.Waiting)
             return;
-        Duration age = batch.ClosedAt - batch.Groups[0].AdmittedAt;
-        if (age > world.Experiment.Batching.MaxDelay + BatchSlack)
-            note($"{Property}: {nodeEvent.Node} closes a batch after {age}, although batching.maxDelay is {world.Experiment.Batching.MaxDelay}");
+        (Duration age, Duration limit) = (batch.ClosedAt - batch.Groups[0].AdmittedAt, world.Experiment.Batching.MaxDelay);
+        if (age > limit + BatchSlack)
+            note($"{Property}: {nodeEvent.Node} closes a batch after {age}, although batching.maxDelay is {limit}");
     }
 
     private string? Excess(NodeId node, StoresOnFiles stores)
@@ -65,6 +65,7 @@ internal sealed class CalmAudit(SimulatedWorld world, Action<string?> note) : IN
         if (stores.State.IsDurable && entries > kept)
             return $"the log of {node} has {entries} entries, although it needs at most {kept}";
         int files = ((MemoryFolder)stores.Data!.Entries["log"]).Entries.Count;
-        return files > SegmentsBesideEntries + (SegmentsPerEntry * entries) ? $"the log of {node} has {files} files for {entries} entries" : null;
+        return files > SegmentsBesideEntries + (SegmentsPerEntry * entries)
+            ? $"the log of {node} has {files} files for {entries} entries" : null;
     }
 }

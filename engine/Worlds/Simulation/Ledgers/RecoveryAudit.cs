@@ -86,7 +86,9 @@ internal sealed class RecoveryAudit(StoresOnFiles stores, LedgerAudit ledger, Se
         LedgerState state = storage.RecoverState();
         (long incarnation, RestoredState? log, _) = storage.Log.Recover();
         ArchiveFeed? archive = stores.Feed is null ? null : storage.FeedArchive(state);
-        List<string> notes = [.. storage.RecoveryNotes.Select(note => note.What).Where(note => !note.Contains("clock", StringComparison.Ordinal))];
+        // A wrong date is no damage.
+        List<string> notes =
+            [.. storage.RecoveryNotes.Select(note => note.What).Where(note => !note.Contains("clock", StringComparison.Ordinal))];
         if (archive is { HasUnknownAges: true } && !stores.Feed!.HasUnknownAges)
             notes.Add("the ages of its archive are unknown");
         string kept = $"{incarnation} {log?.ProtocolState} {log?.LogBegin?.Index} {log?.Entries.Count} {state.Applied}";

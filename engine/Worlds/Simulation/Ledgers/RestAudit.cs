@@ -24,14 +24,13 @@ internal sealed class RestAudit
 
     private readonly SimulatedNode _node;
     private readonly int _restarts;
-    private readonly int _entries;
     private readonly HashSet<object> _visited = new(ReferenceEqualityComparer.Instance);
     private readonly List<(object Owner, Watched Field)> _overfull = [];
 
     /// <summary>Walks through a running node.</summary>
     public RestAudit(SimulatedNode node)
     {
-        (_node, _restarts, _entries) = (node, node.Restarts, node.Stores.Durable.Entries.Count);
+        (_node, _restarts) = (node, node.Restarts);
         foreach (object root in node.Parts.Append(((StoresOnFiles)node.Stores).Storage))
             Visit(root);
     }
@@ -66,8 +65,8 @@ internal sealed class RestAudit
         return field.GetCustomAttribute<KeptAtRestAttribute>() ?? (canGrow && isOwned ? new KeptAtRestAttribute(0) : null);
     }
 
-    private bool IsOverfull(object owner, Watched field) =>
-        field.Rule is { } rule && SizeOf(field.Info.GetValue(owner)) > (long)rule.Most + (rule.PerEntry ? _entries : 0);
+    private bool IsOverfull(object owner, Watched field) => field.Rule is { } rule
+        && SizeOf(field.Info.GetValue(owner)) > (long)rule.Most + (rule.PerEntry ? _node.Stores.Durable.Entries.Count : 0);
 
     private void Visit(object? item)
     {

@@ -44,6 +44,18 @@ internal sealed class ReadinessAudit(SimulatedWorld world, Action<string?> note)
         world.Kernel.PostAfter(Interval * world.Experiment.Live.Slowdown, this);
     }
 
+    /// <summary>A node that cannot ask the validators goes by what its parent sends, so each relay adds its own time to notice.</summary>
+    private long HopsOf(NodeId node)
+    {
+        if (!_untold.Contains(node))
+            return 1;
+        var parents = world.Experiment.Observers.Edges(world.Experiment.Deployment).ToDictionary(edge => edge.Child, edge => edge.Parent);
+        long hops = 1;
+        while (parents.TryGetValue(node, out node))
+            hops++;
+        return hops;
+    }
+
     private string? Violation(SimulatedNode node)
     {
         if (node.Peers is not { } peers || node.IsForeign)
@@ -51,7 +63,8 @@ internal sealed class ReadinessAudit(SimulatedWorld world, Action<string?> note)
         if (world.Nodes.Any(other => other.Id.Role == NodeRole.Validator && other.NewestVersion < OlderReleases.WithQueries))
             _untold.Add(node.Id);
         Standing standing = peers.Readiness.Judge();
-        if (standing.NotReady is null && node.Clock.Now - node.Lanes!.DeafSince is { } silence && silence > peers.Readiness.SilenceMax)
+        if (standing.NotReady is null && node.Clock.Now - node.Lanes!.DeafSince is { } silence
+            && silence > peers.Readiness.SilenceMax * HopsOf(node.Id))
             return $"{Property}: {node.Id} is ready, although no validator has reached it for {silence}";
         (LogIndex applied, LogIndex reported) = (peers.Position.Current.Applied, _reported.GetValueOrDefault(node.Id));
         return standing.Outdated is null && applied < reported && !_untold.Contains(node.Id)

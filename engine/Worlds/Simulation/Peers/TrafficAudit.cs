@@ -1,6 +1,7 @@
 using Aurigraph.Node.Ports;
 using Aurigraph.Node.Wire;
 using Aurigraph.Ordering.Batches;
+using Aurigraph.Ordering.Proposals;
 using Aurigraph.Simulation.Ledgers;
 using Aurigraph.Simulation.World;
 using Aurigraph.Units;
@@ -13,8 +14,11 @@ namespace Aurigraph.Simulation.Peers;
 /// <param name="note">Takes a violation.</param>
 internal sealed class TrafficAudit(SimulatedWorld world, Action<string?> note)
 {
-    // For each origin, the last batch that it has proposed. For each subscriber, whom it has last asked for the stream.
+    // For each origin, the last batch that it has proposed, and the last one for which the leader had no room.
     private readonly NodeMap<BatchId> _proposed = new();
+    private readonly NodeMap<BatchId> _refused = new();
+
+    // For each subscriber, whom it has last asked for the stream.
     private readonly NodeMap<NodeId> _publishers = new();
 
     /// <summary>The children that take the stream from a validator, although they should have gone back to their parents. A node that
@@ -28,20 +32,23 @@ internal sealed class TrafficAudit(SimulatedWorld world, Action<string?> note)
     /// <summary>A node has sent a message.</summary>
     public void OnSent(NodeId from, NodeId to, NetworkMessage message)
     {
-        if (RepairBy(from, message) is { } repair && world is { Full.IsCalm: true, Closing.HasSent: true })
+        if (RepairBy(from, to, message) is { } repair && world is { Full.IsCalm: true, Closing.HasSent: true })
             note($"{CalmAudit.Property}: {from} {repair}, although nothing has gone wrong");
         if (message is Proposal { References: [.., var last] })
             _proposed.At(last.Id.Origin) = last.Id;
+        else if (message is ProposalRejected { Reason: not (ProposalRejection.NotLeader or ProposalRejection.Gap) } rejected)
+            _refused.At(to) = rejected.First;
         else if (message is StreamSubscribe { IsQuestion: false, Content: not StreamContent.None })
             _publishers.At(from) = to;
     }
 
-    private string? RepairBy(NodeId from, NetworkMessage message) => message switch
+    /// <summary>A relay may keep too little for its children, so slim nodes can need a repair without a fault.</summary>
+    private string? RepairBy(NodeId from, NodeId to, NetworkMessage message) => message switch
     {
-        Proposal { References: [var first, ..] } when first.Id == _proposed[from] => "proposes a batch again",
+        Proposal { References: [var first, ..] } when first.Id == _proposed[from] && first.Id != _refused[from] => "proposes a batch again",
         BodyPull => "asks for a body",
-        SnapshotChunk => "sends a snapshot",
-        StreamSubscribe { IsQuestion: false, Content: not StreamContent.None } => "subscribes anew",
+        SnapshotChunk when to.Role != NodeRole.Slim => "sends a snapshot",
+        StreamSubscribe { IsQuestion: false, Content: not StreamContent.None } when from.Role != NodeRole.Slim => "subscribes anew",
         _ => null,
     };
 }

@@ -52,7 +52,7 @@ internal sealed class Closing(SimulatedWorld world) : IKernelEvent
         if (!HasSent)
             Send();
         else if (!_hasAudited)
-            world.Full?.Audit();
+            world.Full?.Idle.Run();
         else
             return false;
         (_hasAudited, HasSent) = (HasSent, true);

@@ -30,12 +30,7 @@ internal sealed class FullDetail
     private readonly FrameDamage _frames;
     private readonly TrafficAudit _traffic;
     private readonly CalmAudit? _calm;
-
-    // The nodes that have yet to answer the last question about all accounts.
-    private readonly SortedSet<NodeId> _asked = [];
     private readonly SortedList<NodeId, WarningAudit> _warnings = [];
-    private RestAudit[] _atRest = [];
-    private bool _isAudited;
 
     /// <summary>Adds the detail to a world that has its recorder, but no nodes yet.</summary>
     public FullDetail(SimulatedWorld world, IActorRefProvider actors, IReadOnlyDictionary<NodeId, MemoryFolder> foreignDisks)
@@ -50,6 +45,7 @@ internal sealed class FullDetail
         (_journal, _traffic) = (new JournalAudit(new KernelClock(Kernel), Note), new TrafficAudit(world, Note));
         _frames = new(() => Kernel.Now < world.Window.End ? Experiment.Simulation.DamagedBodies : 0, _draws.Derive("frames"), Note);
         _calm = CalmAudit.IsCalm(Experiment) ? new CalmAudit(world, Note) : null;
+        Idle = new IdleAudit(world, this, _draws);
         Kernel.Post(_readiness);
         if (Experiment.MustRecover)
             Kernel.Post(new StreamAudit(world, Note));
@@ -104,8 +100,11 @@ internal sealed class FullDetail
     public RecipeClient? Client { get; }
 
     /// <summary>What protocols and clients have yet to do although nothing is in their way, as clauses.</summary>
-    public IEnumerable<string> Backlog => _asked.Select(node => $"{node} does not answer a question about its accounts")
-        .Concat(Client?.Backlog is { } open ? [open] : []).Concat(PeerBacklog.Of(_world)).Concat(_isAudited ? Leftovers : []);
+    public IEnumerable<string> Backlog => (Client?.Backlog is { } open ? [open] : Enumerable.Empty<string>())
+        .Concat(PeerBacklog.Of(_world)).Concat(Idle.HasRun ? Idle.Backlog.Concat(OwedAtRest).Concat(Idle.OpenFiles) : []);
+
+    /// <summary>Audits the nodes once the run has closed.</summary>
+    public IdleAudit Idle { get; }
 
     /// <inheritdoc cref="CalmAudit.IsCalm"/>
     public bool IsCalm => _calm is not null;
@@ -113,13 +112,9 @@ internal sealed class FullDetail
     /// <summary>Whether nodes take the kinds of the load. Calls wait until the network has agreed on a version that has them.</summary>
     public bool TakesLoad => Experiment.Workload.Mix is null || _world.Nodes.Any(node => node.Peers?.Agreement!.AllowsCalls == true);
 
-    /// <summary>What the nodes of an idle network have yet to let go of, or to tell their operators.</summary>
-    private IEnumerable<string> Leftovers => _atRest.SelectMany(audit => audit.Leftovers)
-        .Concat(_world.Nodes.Where(node => node.IsUp).SelectMany(LeftoversOf)).Concat(_traffic.Backlog).Concat(_calm?.Backlog ?? [])
-        .Concat(RunningStores.SelectMany(stores => FileAudit.Expired(stores, Experiment)))
-        .Concat(RunningStores.SelectMany(stores => FileAudit.Strays(stores, Experiment))).Concat(RunningStores.SelectMany(FileAudit.Open));
-
-    private IEnumerable<StoresOnFiles> RunningStores => _world.Nodes.Where(node => node.IsUp).Select(node => (StoresOnFiles)node.Stores);
+    /// <summary>What the audits that have followed the run expect of an idle network.</summary>
+    private IEnumerable<string> OwedAtRest => _world.Nodes.Where(node => node.IsUp).SelectMany(node => _warnings[node.Id].Backlog)
+        .Concat(_traffic.Backlog).Concat(_calm?.Backlog ?? []);
 
     /// <summary>Records a violation, if there is one and safety is checked.</summary>
     public void Note(string? violation) => Recorder.Safety.Note(Experiment.SafetyChecks ? violation : null);
@@ -161,49 +156,5 @@ internal sealed class FullDetail
     {
         foreach (StoresOnFiles stores in Stores)
             Note(stores.CheckArchive());
-    }
-
-    /// <summary>Audits a network that has settled. Two nodes that execute are asked for all accounts, and their folders are opened
-    /// again. Copies of the folder of one node of each role are repaired, damaged and given other settings.
-    /// With more nodes, a run would mostly audit.</summary>
-    public void Audit()
-    {
-        const int AuditedMax = 2;
-        _isAudited = true;
-        SimulatedNode[] executing = [.. _world.Nodes.Where(node => node.IsUp && node.Id.Role != NodeRole.Slim)];
-        long[] accounts = [.. Enumerable.Range(0, (int)Experiment.Workload.Accounts.Count).Select(account => (long)account)];
-        foreach (SimulatedNode node in executing.OrderBy(_ => _draws.NextUInt64()).Take(AuditedMax))
-        {
-            _asked.Add(node.Id);
-            node.ReadAccounts(accounts, readings => OnAllAccounts(node.Id, readings));
-            if (Experiment.Storage is { Engine: not StateEngine.Memory, Sync: SyncMode.Batch })
-                Note(new FolderAudit((StoresOnFiles)node.Stores, this, _draws).Run());
-        }
-        IEnumerable<SimulatedNode> running = _world.Nodes.Where(node => node.IsUp && Experiment.Storage.Sync == SyncMode.Batch);
-        foreach (SimulatedNode node in running.OrderBy(_ => _draws.NextUInt64()).DistinctBy(node => node.Id.Role))
-        {
-            var stores = (StoresOnFiles)node.Stores;
-            Note(new RepairAudit(stores, _draws).Run() ?? new SettingsAudit(stores, this, _draws).Run()
-                ?? new RecoveryAudit(stores, Ledger, _draws).Run());
-        }
-        // Nodes of one role run the same code, and a validator differs most by whether it leads.
-        _atRest = [.. _world.Nodes.Where(node => node.IsUp).OrderBy(_ => _draws.NextUInt64())
-            .DistinctBy(node => (node.Id.Role, node.Id == Recorder.Leadership.Leader)).Select(node => new RestAudit(node))];
-    }
-
-    private IEnumerable<string> LeftoversOf(SimulatedNode node)
-    {
-        if (node.Container.Memory.UsedBy(node.Index, MemoryAccount.Mempool).Bytes > 0)
-            yield return $"the mempool of {node.Id} holds memory, although no transaction is open";
-        foreach (string clause in _warnings[node.Id].Backlog)
-            yield return clause;
-    }
-
-    private void OnAllAccounts(NodeId node, AccountReading[]? readings)
-    {
-        if (readings is not null)
-            _asked.Remove(node);
-        foreach ((int account, AccountReading reading) in (readings ?? []).Index())
-            Ledger.OnReading(node, account, reading);
     }
 }
