@@ -102,9 +102,10 @@ internal sealed class DrawnDeployment
     private static bool HasEnoughMemory(ExperimentDefinition experiment, Container container)
     {
         // Nodes derive their windows from their memory, and cut their mempools to it. Only what a scenario states needs room.
+        // The committed stream takes half of what a stated mempool leaves, and final batches may still wait for a validator.
         long stated = 0;
         if (container.Role == experiment.Workload.SubmitTo && !experiment.ModelsProcessMemory)
-            stated += 2 * experiment.Mempool.MaxBytes.Bytes;
+            stated += 3 * experiment.Mempool.MaxBytes.Bytes;
         if (container.Role == NodeRole.Validator && experiment.Batching.Window is { } window)
             stated += 2 * window.Bytes * experiment.Deployment.Nodes(experiment.Workload.SubmitTo).Count();
         return container.FixedMemory.Bytes <= FixedShare * container.Memory.Bytes

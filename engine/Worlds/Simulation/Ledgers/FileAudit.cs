@@ -34,7 +34,8 @@ internal static class FileAudit
     {
         if (stores.Feed is null || !(experiment.Storage.Retention <= RetentionMax))
             yield break;
-        int segments = ((MemoryFolder)stores.Data!.Entries[FolderDamage.Archive]).Entries.Keys.Count(name => char.IsAsciiDigit(name[0]));
+        var archive = stores.Data!.Find(FolderDamage.Archive) as MemoryFolder;
+        int segments = archive?.Entries.Keys.Count(name => char.IsAsciiDigit(name[0])) ?? 0;
         if (segments > SegmentsLeftMax)
             yield return $"the archive of {stores.Settings.Node} has {segments} segments, although its retention has passed";
     }

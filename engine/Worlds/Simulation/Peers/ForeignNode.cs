@@ -1,5 +1,4 @@
 using System.Globalization;
-using System.Text.RegularExpressions;
 using Aurigraph.Experiment;
 using Aurigraph.Experiment.Faults;
 using Aurigraph.Node.Agreement;
@@ -21,7 +20,7 @@ namespace Aurigraph.Simulation.Peers;
 /// <param name="node">The node, whose stores are open.</param>
 /// <param name="world">Has the stores of the validators, and takes violations.</param>
 /// <param name="actors">Runs the node's actors.</param>
-internal sealed partial class ForeignNode(SimulatedNode node, FullDetail world, VirtualActorSystem actors) : INodeProbe
+internal sealed class ForeignNode(SimulatedNode node, FullDetail world, VirtualActorSystem actors) : INodeProbe
 {
     /// <summary>The name of the property.</summary>
     public const string Property = "history";
@@ -102,18 +101,16 @@ internal sealed partial class ForeignNode(SimulatedNode node, FullDetail world, 
         // A ledger that contradicts its own trail also throws, and its actor must live to report that.
         if (!refusal.Message.Contains("when it first executed", StringComparison.Ordinal))
             node.StopSoon();
-        if (NamedEntry().Match(refusal.Message) is not { Success: true } match)
+        if (refusal.Message.Split("since entry ") is not [_, var finding])
             return;
-        long named = long.Parse(match.Groups["entry"].ValueSpan, CultureInfo.InvariantCulture);
+        string[] words = finding.Split(' ', '.');
+        long named = long.Parse(words[0], CultureInfo.InvariantCulture);
         // What an earlier incarnation or a snapshot has brought about is not known here.
         bool isTooEarly = !_differs.GetValueOrDefault(named, defaultValue: true);
-        bool isTooLate = !match.Groups["unsure"].Success && _differs.GetValueOrDefault(named - 1);
+        bool isTooLate = words is not [_, "or", "earlier", ..] && _differs.GetValueOrDefault(named - 1);
         if (isTooEarly || isTooLate)
             world.Note($"{Property}: {node.Id} says that its balances have differed since entry {named}, which is not where they began to");
     }
-
-    [GeneratedRegex(@"since entry (?<entry>\d+)(?<unsure> or earlier)?", RegexOptions.None, matchTimeoutMilliseconds: 10_000)]
-    private static partial Regex NamedEntry();
 
     /// <summary>A node that compares histories must tell its operator that they are the reason why it stops.</summary>
     private bool IsRightStop(Exception cause) => cause is InvariantException

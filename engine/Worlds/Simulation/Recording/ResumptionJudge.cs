@@ -106,8 +106,13 @@ internal sealed class ResumptionJudge
         Reaches(member, other) == group.Contains(other) && Reaches(other, member) == group.Contains(other)));
 
     /// <summary>Without a leader, nobody can catch up, so the time of an election always counts.</summary>
-    private bool IsCatchingUp(SimulatedNode[] validators) => Recorder.Leadership.CanCommit
-        && !HasQuorum(validators.Where(v => Recorder.Commits.AppliedBy(v.Id).Index >= Recorder.Commits.Committed));
+    private bool IsCatchingUp(SimulatedNode[] validators)
+    {
+        SimulatedNode[] current = [.. validators.Where(v => Recorder.Commits.AppliedBy(v.Id).Index >= Recorder.Commits.Committed)];
+        // A sequencer commits alone, but admitting nodes still keep to the pace of most validators.
+        bool awaitsFollowers = Recorder.Members.Quorum == 1 && current.Length <= validators.Length / 2;
+        return Recorder.Leadership.CanCommit && (!HasQuorum(current) || awaitsFollowers);
+    }
 
     private long Replicated(SimulatedNode[] validators) => validators.Where(v => v.Id != Recorder.Leadership.Leader)
         .Sum(v => v.Stores.Durable.Entries is [.., var last] ? last.Index.Value : 0);
