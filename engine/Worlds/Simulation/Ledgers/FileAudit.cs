@@ -32,7 +32,9 @@ internal static class FileAudit
     /// <summary>Describes the segments that a running node should have deleted from its archive, as clauses.</summary>
     public static IEnumerable<string> Expired(StoresOnFiles stores, ExperimentDefinition experiment)
     {
-        if (stores.Feed is null || !(experiment.Storage.Retention <= RetentionMax))
+        // With a lowered constant, deleting hundreds of segments may take longer than the drain.
+        bool isSlowed = experiment.Simulation.Constants.Lowered.Any(lowered => lowered.Constant == NodeConstant.ExpiredSegments);
+        if (stores.Feed is null || isSlowed || !(experiment.Storage.Retention <= RetentionMax))
             yield break;
         var archive = stores.Data!.Find(FolderDamage.Archive) as MemoryFolder;
         int segments = archive?.Entries.Keys.Count(name => char.IsAsciiDigit(name[0])) ?? 0;

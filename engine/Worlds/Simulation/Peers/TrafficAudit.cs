@@ -42,11 +42,12 @@ internal sealed class TrafficAudit(SimulatedWorld world, Action<string?> note)
             _publishers.At(from) = to;
     }
 
-    /// <summary>A relay may keep too little for its children, so slim nodes can need a repair without a fault.</summary>
+    /// <summary>A relay may keep too little for its children, and a leader may drop a body before a slow follower has it. So those
+    /// can need a repair without a fault.</summary>
     private string? RepairBy(NodeId from, NodeId to, NetworkMessage message) => message switch
     {
         Proposal { References: [var first, ..] } when first.Id == _proposed[from] && first.Id != _refused[from] => "proposes a batch again",
-        BodyPull => "asks for a body",
+        BodyPull when world.Experiment.Consensus.Dissemination == DisseminationMode.Parallel => "asks for a body",
         SnapshotChunk when to.Role != NodeRole.Slim => "sends a snapshot",
         StreamSubscribe { IsQuestion: false, Content: not StreamContent.None } when from.Role != NodeRole.Slim => "subscribes anew",
         _ => null,
