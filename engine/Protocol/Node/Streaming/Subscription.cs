@@ -89,6 +89,8 @@ internal sealed class Subscription(NodeSettings settings, IClock clock, NodeLink
     {
         _trustsParent &= !_followsParent;
         MoveOn();
+        // That publisher still delivers, but it was not left for being slow, so its late entries must not stretch the time-outs.
+        _hasRaisedPatience = true;
     }
 
     /// <summary>Takes note of a message of the stream. Returns whether it is from the publisher.</summary>

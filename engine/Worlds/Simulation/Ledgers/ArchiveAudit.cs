@@ -22,6 +22,9 @@ internal sealed class ArchiveAudit(NodeId node, FullDetail world) : INodeProbe
     private long[] _had = [];
     private long _expired;
 
+    // The entries that it had applied then, but that were not durable yet.
+    private long[] _unconfirmed = [];
+
     // What was taken from the archive since then.
     private long _lostBytes;
     private bool _hasLostStart;
@@ -55,12 +58,15 @@ internal sealed class ArchiveAudit(NodeId node, FullDetail world) : INodeProbe
         if (lost.Sum(index => Entries[(int)index].Batch!.Bytes) > _lostBytes)
             world.Note($"{Property}: {node} starts without entry {lost[0]}, which it had, and no fault explains that");
         _excused.UnionWith(lost);
+        // A write that the crash interrupted may have reached the file that is gone.
+        _excused.UnionWith(_lostBytes > 0 ? _unconfirmed : []);
         _excused.UnionWith(Between(0, _expired));
         (_lostBytes, _hasLostStart) = (0, false);
     }
 
     /// <summary>The node crashes. Its archive is durable up to an entry.</summary>
-    public void OnClosed(ArchiveFeed archive, long end) => (_had, _expired) = ([.. Claimed(archive, end)], archive.Expired);
+    public void OnClosed(ArchiveFeed archive, long end) =>
+        (_had, _unconfirmed, _expired) = ([.. Claimed(archive, end)], [.. Between(end, _applied)], archive.Expired);
 
     /// <inheritdoc/>
     public void On(NodeEvent nodeEvent)
