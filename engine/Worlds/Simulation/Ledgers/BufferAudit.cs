@@ -16,6 +16,11 @@ internal sealed class BufferAudit(NodeSettings settings, IStateStore state, Acti
     /// <inheritdoc/>
     public void On(NodeEvent nodeEvent)
     {
+        if (nodeEvent is SnapshotRestored)
+        {
+            _changes.Clear();
+            _bytes = 0;
+        }
         if (nodeEvent is not Applied { Reference: { } batch, IsSkipped: false } applied)
             return;
         long bytes = batch.Count * settings.StateBytesPerTransaction.Bytes;
