@@ -8,7 +8,7 @@ public sealed partial class DrawnKeysTests
 {
     private static readonly (string Reason, string[] Keys)[] NotDrawn =
     [
-        ("Seeds select only one application, which has one earlier version.", ["application", "execution.earlierVersions.version"]),
+        ("Seeds select only one application, which has one earlier version.", ["application", "execution.earlierVersions[].version"]),
         ("It describes or judges a run, and no node sees it.",
             ["schema", "description", "warmup", "thresholds", "safety", "capsule", "deployment.name", "machine.uncertainty"]),
         ("It is another way to write a time that is drawn.", ["workload.mix[].cpu("]),
