@@ -57,7 +57,7 @@ public static class ScenarioReader
             : Failed([new ScenarioError(name, 0, 0, "",
                 $"the catalog has no such scenario{NearestName.Hint(name, Catalog.BuiltIn.Scenarios().Select(s => s.Name))}")]);
 
-    /// <summary>Reads only the experiment of a text, which takes half as long as a whole reading. Null if the text has errors.</summary>
+    /// <summary>Reads only the experiment of a text, without warnings and without writing it out. Null if the text has errors.</summary>
     public static ExperimentDefinition? ExperimentOf(string text)
     {
         ReadContext context = new(new ScenarioErrors(), new PartFiles(Catalog.BuiltIn));

@@ -254,6 +254,9 @@ public sealed class BatchOrdering
         }
     }
 
+    /// <summary>Like the other overload, for a caller that keeps no bodies on disk.</summary>
+    public void CheckTimeouts(VirtualTime now) => CheckTimeouts(now, () => []);
+
     /// <summary>Does what is due from time to time. Call this about twice a second.</summary>
     /// <param name="now">The current time.</param>
     /// <param name="unnamed">Lists the bodies on disk that no stored entry names. Called about every 30 s.</param>

@@ -159,7 +159,7 @@ internal sealed class Member : ICoreEnvironment
             _timers.Remove(timer);
             _ordering.TimerElapsed(timer, _now);
         }
-        _ordering.CheckTimeouts(_now, () => []);
+        _ordering.CheckTimeouts(_now);
         _driver.ProcessOutput();
     }
 

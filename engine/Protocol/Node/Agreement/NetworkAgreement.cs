@@ -157,7 +157,7 @@ public sealed class NetworkAgreement : IChore
     {
         null => true,
         // A simulation presets the founders on empty disks. Its network counts as new only if that saves waiting for late validators.
-        // Those have such a disk too, but they come to a network that runs.
+        // Late validators have preset disks too, but they join a running network, so they are not founders.
         [] when _rules.Late.Count == 0 || _rules.Late.Contains(_settings.Self) => false,
         _ => _ports.Log.Recover().State is null,
     };

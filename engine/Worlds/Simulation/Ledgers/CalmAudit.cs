@@ -24,7 +24,7 @@ internal sealed class CalmAudit(SimulatedWorld world, Action<string?> note) : IN
     /// <summary>An entry has a record for its body, one for itself and one for its commit.</summary>
     private const int SegmentsPerEntry = 3;
 
-    /// <summary>The time for which a batch may wait for a core and for its digest.</summary>
+    /// <summary>A guess of how long a batch may wait for a core and for its digest.</summary>
     private static readonly Duration BatchSlack = Duration.FromMilliseconds(60);
 
     private static readonly Duration LatencyMax = Duration.FromMilliseconds(1);

@@ -14,7 +14,7 @@ internal static class FileAudit
     /// <summary>The segment that is being written, and the last one with entries if that has none yet.</summary>
     private const int SegmentsLeftMax = 2;
 
-    /// <summary>Nobody waits for a longer retention to pass.</summary>
+    /// <summary>The longest retention that the audit waits for.</summary>
     private static readonly Duration RetentionMax = Duration.FromMilliseconds(500);
 
     /// <summary>Describes the files that a running node should have closed, as clauses.</summary>

@@ -11,7 +11,7 @@ namespace Aurigraph.Simulation.Ledgers;
 /// <param name="draws">The source of randomness of those processes.</param>
 internal sealed class FolderCopy(StoresOnFiles stores, SeededGenerator draws)
 {
-    /// <summary>Changes a new copy, opens it, reads from it, and closes it as a node does that is stopped.</summary>
+    /// <summary>Changes a new copy, opens it, reads from it, and closes it as in a clean shutdown.</summary>
     /// <exception cref="StorageException">The copy is refused.</exception>
     public T Read<T>(NodeStorageSettings settings, Action<MemoryFolder> change, Func<NodeStorage, T> read)
     {

@@ -56,7 +56,7 @@ internal sealed class RecoveryAudit(StoresOnFiles stores, LedgerAudit ledger, Se
         (MemoryFolder Holder, string Name)[] files = folders[draws.NextInt64(folders.Length)];
         (MemoryFolder holder, string name) = files[draws.NextInt64(files.Length)];
         var file = (MemoryFile)holder.Entries[name];
-        // Only from time to time does a folder record where its log ends, so it cannot miss the newest segments.
+        // A folder records the end of its log only from time to time, so it cannot notice that a newer segment is gone.
         bool isNew = holder == data.Find("log") && long.TryParse(name.Split('.')[0], CultureInfo.InvariantCulture, out long segment)
             && segment > stores.Storage.Identity.Parts.LogEnd.Segment;
         if (!isNew && draws.NextInt64(3) == 0)
@@ -86,7 +86,7 @@ internal sealed class RecoveryAudit(StoresOnFiles stores, LedgerAudit ledger, Se
         LedgerState state = storage.RecoverState();
         (long incarnation, RestoredState? log, _) = storage.Log.Recover();
         ArchiveFeed? archive = stores.Feed is null ? null : storage.FeedArchive(state);
-        // A wrong date is no damage.
+        // A wrong date does not count as damage.
         List<string> notes =
             [.. storage.RecoveryNotes.Select(note => note.What).Where(note => !note.Contains("clock", StringComparison.Ordinal))];
         if (archive is { HasUnknownAges: true } && !stores.Feed!.HasUnknownAges)
