@@ -36,7 +36,8 @@ internal sealed class RecoveryAudit(StoresOnFiles stores, LedgerAudit ledger, Se
         try
         {
             Found damaged = _copy.Read(stores.Settings, Damage, Look);
-            string? loss = damaged.Wrong ?? (damaged.Notes.Length == 0 && damaged.Kept != whole.Kept ? "loses data without a word" : null);
+            bool isSilent = damaged.Notes.Length == 0 && damaged.Kept != whole.Kept;
+            string? loss = damaged.Wrong ?? (isSilent ? $"loses data without a word: it has {damaged.Kept} instead of {whole.Kept}" : null);
             return loss is null ? null : $"{Property}: after {_damage}, {Node} {loss}";
         }
         catch (StorageException)
@@ -91,7 +92,8 @@ internal sealed class RecoveryAudit(StoresOnFiles stores, LedgerAudit ledger, Se
             [.. storage.RecoveryNotes.Select(note => note.What).Where(note => !note.Contains("clock", StringComparison.Ordinal))];
         if (archive is { HasUnknownAges: true } && !stores.Feed!.HasUnknownAges)
             notes.Add("the ages of its archive are unknown");
-        string kept = $"{incarnation} {log?.ProtocolState} {log?.LogBegin?.Index} {log?.Entries.Count} {state.Applied}";
+        string kept = $"incarnation {incarnation}, {log?.ProtocolState}, {log?.Entries.Count} entries after {log?.LogBegin?.Index} "
+            + $"and the state of entry {state.Applied}";
         return new Found(kept, [.. notes], WrongBalances(storage, state) ?? (archive is null ? null : WrongBody(archive)));
     }
 

@@ -14,6 +14,9 @@ internal sealed class LogContents : IRecordVisitor
     // A base record without a protocol's state has this many zeros in its place.
     private const int BlankState = 20;
 
+    // The version of what follows the mark in a base record. Releases that do not know it stop reading at the mark.
+    private const byte WithLastIndex = 1;
+
     [KeptAtRest(0, PerEntry = true)]
     private readonly List<StoredEntry> _entries = [];
 
@@ -23,6 +26,9 @@ internal sealed class LogContents : IRecordVisitor
     private readonly SegmentUses _uses = new();
     private readonly RecordWriter _writer = new();
     private long _visited;
+
+    // The last entry that was written before the first segment and that no record has replaced. Only compaction makes it needless.
+    private LogIndex _lastBeforeFirstSegment;
 
     /// <summary>The latest incarnation; 0 for a node that never ran.</summary>
     public long Incarnation { get; private set; }
@@ -62,6 +68,8 @@ internal sealed class LogContents : IRecordVisitor
         _writer.Flag(Begin is not null);
         if (Begin is not null)
             _writer.Mark(Begin);
+        _writer.Byte(WithLastIndex);
+        _writer.Long(_entries.Count > 0 ? _entries[^1].Index.Value : 0);
         return _writer.Written.ToArray();
     }
 
@@ -79,6 +87,8 @@ internal sealed class LogContents : IRecordVisitor
                     reader.Skip(BlankState);
                 if (reader.Flag())
                     Begin = reader.Mark();
+                if (_visited == 1 && !reader.IsAtEnd && reader.Byte() >= WithLastIndex)
+                    _lastBeforeFirstSegment = new LogIndex(reader.Long());
                 break;
             case RecordKind.Incarnation:
                 SetIncarnation(reader.Long());
@@ -111,6 +121,9 @@ internal sealed class LogContents : IRecordVisitor
         if (_entries.Count > 0 && _entries[0].Index != BeginIndex.Next)
             throw new CorruptStoreException(
                 place, 0, $"the log should begin after entry {BeginIndex}, but its first entry is {_entries[0].Index}");
+        if (_lastBeforeFirstSegment > BeginIndex)
+            throw new CorruptStoreException(
+                place, 0, $"the oldest segments of the log are missing, with the entries {BeginIndex.Next} to {_lastBeforeFirstSegment}");
     }
 
     /// <summary>Sets the incarnation.</summary>
@@ -123,12 +136,16 @@ internal sealed class LogContents : IRecordVisitor
     public void Replace(SnapshotMark snapshot)
     {
         RemoveFrom(0);
-        Begin = snapshot;
+        (Begin, _lastBeforeFirstSegment) = (snapshot, LogIndex.Zero);
     }
 
     /// <summary>Removes the entries from an index on.</summary>
-    public void Truncate(LogIndex from) =>
+    public void Truncate(LogIndex from)
+    {
         RemoveFrom((int)Math.Clamp(from - (_entries.Count == 0 ? from : _entries[0].Index), 0, _entries.Count));
+        if (from <= _lastBeforeFirstSegment)
+            _lastBeforeFirstSegment = new LogIndex(from.Value - 1);
+    }
 
     /// <summary>Appends an entry. Ignores one that was compacted while its write was in progress.</summary>
     public void Add(LogEntry entry, long segment, ContentAddress? body)
