@@ -41,6 +41,8 @@ internal static class FuzzMutants
                 "_window.BlockTimeout")),
         OfNode("a change of members starts no checkpoint while balances are on disk",
             new Edit("Ledger/LedgerCheckpoints.cs", " && ports.State.Balances is null)", ")")),
+        OfNode("a clock that is behind the creation of the folder repeats batch IDs",
+            new Edit("Dissemination/OriginActor.cs", " || _settings.StartedAt < began))", "))")),
         OfNode("the founders forget at a restart that their network is new",
             new Edit("Agreement/NetworkAgreement.cs", "_stored.Founding?.Met ?? []) : _stored.Founding;", "[]) : null;"),
             new Edit("Agreement/NetworkAgreement.cs", "_ => _ports.Log", "[_, ..] => false,\n_ => _ports.Log")),

@@ -41,7 +41,7 @@ internal static class NodeMutants
             new Edit("Consensus/ReplicaActor.cs", "_ordering, Self, _driver.Complete);", $"_ordering, Self, write => {{ {SendAfter} }});")),
         Of("messages that must wait for a write are sent before it",
             new Edit("Consensus/ReplicaActor.cs", Write, $"{{ {SendAfter} _log.Write(write); }}")),
-        Of("a batch ID is reused after a restart", "Dissemination/OriginActor.cs", "DiskGeneration.StartedAt) + 1;", "DiskGeneration.StartedAt);"),
+        Of("a batch ID is reused after a restart", "Dissemination/OriginActor.cs", "began) + 1;", "began);"),
         Of("the previous incarnation is made durable instead of the new one", "Dissemination/OriginActor.cs",
             "RaiseIncarnation(_incarnation, Self", "RaiseIncarnation(_incarnation - 1, Self"),
         Of("batches are sent before the incarnation is durable", "Dissemination/OriginActor.cs",

@@ -47,6 +47,8 @@ internal static class StorageMutants
             "if (found.LastSeen - now > ClockTolerance)\n"
             + "                throw new StoreFailedException(path, \"the clock is behind\", null!);\n"
             + "            var folder = new DataFolder(path, found, held, time);"),
+        Of("a log may lose its oldest segment with all its entries", "Logs/LogContents.cs", "if (_lastBeforeFirstSegment > BeginIndex)",
+            "if (_lastBeforeFirstSegment > BeginIndex && _visited < 0)"),
         Of("an archive ages by the time of day", "Archives/ArchiveRetention.cs",
             "archive.AgeAsync(TakePassed);", "archive.AgeAsync(() => step > TimeSpan.Zero ? TakePassed() + step : TakePassed());"),
     ];

@@ -75,10 +75,11 @@ internal sealed class OriginActor : UntypedActor
     protected override void PreStart()
     {
         long last = Math.Max(_ports.Log.Recover().Incarnation, _settings.IncarnationFloor);
+        long began = _ports.Log.DiskGeneration.StartedAt;
         // A clock that is behind does not tell this start from another one on an older copy of the folder. A simulation has no such copy.
-        if (_settings.IncarnationFloor > 0 && _settings.StartedAt <= last)
-            last += _ports.Generator.Derive("incarnation").NextInt64(RandomStepMax);
-        _incarnation = Math.Max(Math.Max(last, _settings.StartedAt), _ports.Log.DiskGeneration.StartedAt) + 1;
+        if (_settings.IncarnationFloor > 0 && (_settings.StartedAt <= last || _settings.StartedAt < began))
+            last = Math.Max(last, began) + _ports.Generator.Derive("incarnation").NextInt64(RandomStepMax);
+        _incarnation = Math.Max(Math.Max(last, _settings.StartedAt), began) + 1;
         StoreIncarnation();
     }
 

@@ -47,7 +47,6 @@ internal sealed partial class LiveNode
             Origin = settings.Origin with { BatchBytes = ByteCount.Min(settings.Origin.BatchBytes, ProcessBudget.BatchBytes(experiment)) },
             StateBuffer = ByteCount.Min(settings.StateBuffer, _shared.Budget.StateBuffer),
             KeptOutcomes = _shared.Budget.KeptOutcomes,
-            StartedAt = TimeProvider.System.GetUtcNow().ToUnixTimeMilliseconds(),
         };
     }
 
