@@ -11,7 +11,7 @@ public static class RandomScenario
 {
     // A store rewrites an account many times for each transfer, so accounts of this size leave a backlog of minutes.
     private const long HugeAccountBytes = 50_000;
-    private const int HugeAccountDrains = 4;
+    private const int LongDrains = 4;
 
     /// <summary>Draws and reads the scenario of a seed, for a simulation.</summary>
     public static ScenarioReading Read(ulong seed) => Read(seed, FeatureSpace.Simulated);
@@ -46,8 +46,9 @@ public static class RandomScenario
             return ReadKeys();
         deployment.Fit(settings);
         DrawnMix.Draw(swarm, outline, settings);
-        if (!isLive && HasHugeAccounts(settings))
-            swarm.Keys.Set("drain", $"{HugeAccountDrains * drainMs}ms");
+        // Clients that time out send their large transactions again, which multiplies the backlog.
+        if (!isLive && (HasHugeAccounts(settings) || (outline.IsFullSize && settings.Workload.Retry is { Timeout: not null })))
+            swarm.Keys.Set("drain", $"{LongDrains * drainMs}ms");
 
         if (outline.Has(Feature.Queries))
             swarm.Always("workload.queries.perTransaction", 0.2, 2, 10);

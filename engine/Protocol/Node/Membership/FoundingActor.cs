@@ -43,6 +43,9 @@ internal sealed class FoundingActor : UntypedActor
     {
         switch (message)
         {
+            // A node whose founders are on their way to its disk must not help a later generation of the first voter to found again.
+            case Received { Message: DiskGenerationNotice { IsFounded: false } } when _isSettled:
+                break;
             case Received { Message: DiskGenerationNotice { IsFounded: false } notice } received:
                 OnNotice(received.From, notice);
                 break;
