@@ -2,8 +2,9 @@ using Aurigraph.Applications.Mixes;
 
 namespace Aurigraph.Applications;
 
-/// <summary>The values of the accounts that one transaction names. They are valid only during the call that gets them.</summary>
-public sealed class AccountValues
+/// <summary>The values of the accounts and records that one transaction names. They are valid only during the call that gets
+/// them.</summary>
+public sealed partial class AccountValues
 {
     // The writes come first. An account that is named twice has its value at its first place.
     private readonly int[] _accounts = new int[2 * CallLimits.AccountsMax];
@@ -27,6 +28,15 @@ public sealed class AccountValues
         }
     }
 
+    /// <summary>A number for the client, which finds it in the status of an applied or declined transaction. It begins at 0, which stands
+    /// for no code.</summary>
+    /// <exception cref="InvalidOperationException">The number is not from 0 to 65,535.</exception>
+    public int ResultCode
+    {
+        get;
+        set => field = value is >= 0 and <= ushort.MaxValue ? value : throw Fail($"A result code is a number from 0 to {ushort.MaxValue}.");
+    }
+
     /// <summary>Why the last transaction was invalid; null if it was not.</summary>
     internal Exception? Failure { get; private set; }
 
@@ -42,11 +52,13 @@ public sealed class AccountValues
         set => _values[PlaceOf(account, _writes)] = value;
     }
 
-    /// <summary>Takes the accounts of a transaction. The caller fills the result with the values of its writes and then of its
-    /// reads.</summary>
+    /// <summary>Takes the accounts and keys of a transaction. The caller fills the result with the values of its writes and then of
+    /// its reads, and does the same with <see cref="Records"/>.</summary>
     internal Span<long> Open(scoped in Transaction transaction)
     {
         (_writes, _count, Failure) = (transaction.Writes.Length, transaction.Writes.Length + transaction.Reads.Length, null);
+        ResultCode = 0;
+        OpenRecords(transaction);
         transaction.Writes.CopyTo(_accounts);
         transaction.Reads.CopyTo(_accounts.AsSpan(_writes));
         return _values.AsSpan(0, _count);
@@ -58,6 +70,7 @@ public sealed class AccountValues
     {
         try
         {
+            RequireValidKeys(application, transaction);
             return application.Execute(transaction, this) && Failure is null;
         }
         catch (Exception thrown) when (!MachineFailures.Include(thrown))
@@ -67,8 +80,9 @@ public sealed class AccountValues
         }
     }
 
-    /// <summary>The failure is kept, so it counts even if the application catches it.</summary>
     private int PlaceOf(int account, int among) => _accounts.AsSpan(0, among).IndexOf(account) is >= 0 and int place ? place
-        : throw (Failure = new InvalidOperationException(
-            $"The transaction does not name account {account}{(among < _count ? " among its writes" : "")}."));
+        : throw Fail($"The transaction does not name account {account}{(among < _count ? " among its writes" : "")}.");
+
+    /// <summary>The failure is kept, so it counts even if the application catches it.</summary>
+    private Exception Fail(string problem) => Failure = new InvalidOperationException(problem);
 }

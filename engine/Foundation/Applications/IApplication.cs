@@ -1,7 +1,7 @@
 namespace Aurigraph.Applications;
 
-/// <summary>The transaction logic of a ledger. Each account has one 64-bit value, which starts at 1,000,000. The node takes care of
-/// ordering, storage, signatures and nonces.
+/// <summary>The transaction logic of a ledger. Each account has one 64-bit value, which starts at 1,000,000. An application can also keep
+/// records, which have a text as their key and bytes as their value. The node takes care of ordering, storage, signatures and nonces.
 /// <para>The code is trusted, and runs without a sandbox. Several threads call it at once, so it must keep no state of its own. It must
 /// give the same results on every machine, so it must not use clocks, files or random numbers of its own.</para></summary>
 public interface IApplication
@@ -24,19 +24,32 @@ public interface IApplication
     /// then invalid, and nodes check the total at each checkpoint.</summary>
     bool KeepsTotal => false;
 
-    /// <summary>Makes the next transaction of the load: chooses its kind, names its accounts, and adds its data.</summary>
+    /// <summary>The largest value of a record in bytes, at most 1,048,576. With 0, the application has no records.</summary>
+    int RecordBytesMax => 0;
+
+    /// <summary>The most keys that a transaction names, from 1 to 128. Batches are cut so that their records fit into 8 MB even if every
+    /// transaction reaches both limits, so lower limits allow larger batches.</summary>
+    int KeysMax => 4;
+
+    /// <summary>Writes the state that a new ledger starts with. Each node runs it for itself, so it must always write the same. Only the
+    /// version that executes the first log entry is asked.</summary>
+    void SetUp(InitialState state)
+    {
+    }
+
+    /// <summary>Makes the next transaction of the load: chooses its kind, names its accounts and keys, and adds its data.</summary>
     void Generate(TransactionDraft draft);
 
-    /// <summary>Executes a transaction. If it throws, or uses an account that the transaction does not name, the transaction is invalid
-    /// and changes nothing.</summary>
-    /// <param name="transaction">The transaction. A client may have sent any accounts and data.</param>
-    /// <param name="values">The values of its accounts.</param>
+    /// <summary>Executes a transaction. If it throws, or uses an account or a key that the transaction does not name, the transaction
+    /// is invalid and changes nothing.</summary>
+    /// <param name="transaction">The transaction. A client may have sent any accounts, keys and data.</param>
+    /// <param name="values">The values of its accounts and records.</param>
     /// <returns>False to decline the transaction, which then changes nothing.</returns>
     bool Execute(Transaction transaction, AccountValues values);
 
     /// <summary>States what must be true of every transaction that took effect. Simulations in full detail check it.</summary>
     /// <param name="transaction">The transaction.</param>
-    /// <param name="before">The values of its accounts before it ran.</param>
+    /// <param name="before">The values of its accounts and records before it ran.</param>
     /// <param name="after">Their values afterwards.</param>
     bool InvariantHolds(Transaction transaction, AccountValues before, AccountValues after);
 }

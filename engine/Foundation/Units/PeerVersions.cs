@@ -7,7 +7,7 @@ public static class PeerVersions
     public const int Oldest = 3;
 
     /// <summary>The newest version that this release speaks.</summary>
-    public const int Newest = 6;
+    public const int Newest = 7;
 
     /// <summary>The first version in which nodes tell each other what they have agreed on.</summary>
     public const int WithNotices = 4;
@@ -20,4 +20,11 @@ public static class PeerVersions
 
     /// <summary>The first version in which calls may enter the log: transactions that state their own size and accounts.</summary>
     public const int WithCalls = 6;
+
+    /// <summary>The first version in which calls may name the keys of records, and snapshots may have records.</summary>
+    public const int WithRecords = 7;
+
+    /// <summary>The version that a network must use before it takes calls.</summary>
+    /// <param name="hasRecords">Whether its application has records.</param>
+    public static int ForCalls(bool hasRecords) => hasRecords ? WithRecords : WithCalls;
 }

@@ -1,4 +1,5 @@
 using Aurigraph.Applications;
+using Aurigraph.Applications.Records;
 using Aurigraph.Applications.Schedules;
 using Aurigraph.Consensus;
 using Aurigraph.Experiment.Faults;
@@ -88,6 +89,9 @@ public sealed record ExperimentDefinition
     /// <summary>The earlier versions and the skipped calls of the <see cref="Application"/>; empty without one.</summary>
     public ExecutionSchedule Schedule { get; init; } = ExecutionSchedule.Empty;
 
+    /// <summary>What the <see cref="Application"/> sets up.</summary>
+    public SetUpSample SetUp { get; init; }
+
     /// <summary>The mean size of a transaction with its signature, in bytes.</summary>
     public long TransactionBytes => (Workload.MeanSize + Crypto.SignatureSize).Bytes;
 
@@ -138,6 +142,19 @@ public sealed record ExperimentDefinition
 
     /// <summary>Time under load: warm-up and measurement window.</summary>
     public Duration LoadTime => Warmup + Duration;
+
+    /// <summary>The limits of the records of the <see cref="Application"/>, over all its versions.</summary>
+    public RecordLimits RecordLimits() => Applications.Records.RecordLimits.OfAllVersions(Application);
+
+    /// <summary>Whether nodes that execute transactions look up accounts or records on disk, and so need their cache.</summary>
+    public bool LooksUpState() => Storage.IsOnDisk || RecordLimits().HasRecords;
+
+    /// <summary>The protocol version that the network must use before it takes the calls of the load.</summary>
+    public int VersionForCalls() => PeerVersions.ForCalls(RecordLimits().HasRecords);
+
+    /// <summary>What writes the state that the ledger starts with; null if all accounts start alike, and there can be no records.</summary>
+    public Genesis? Genesis() => Application is null || (!SetUp.SetsAccounts && !RecordLimits().HasRecords) ? null
+        : new Genesis(new ScheduledApplication(Application, Schedule).At(1), Workload.Accounts.Count, Workload.Accounts.Records);
 
     /// <summary>Whether batches wait longer than usual, and no threshold on finality shows that the wait is intended. Fewer and larger
     /// batches save work, so a design may spend the finality that its thresholds allow on them.</summary>

@@ -22,6 +22,9 @@ public static class ProtocolVersions
     /// <inheritdoc cref="PeerVersions.WithCalls"/>
     public const int WithCalls = PeerVersions.WithCalls;
 
+    /// <inheritdoc cref="PeerVersions.WithRecords"/>
+    public const int WithRecords = PeerVersions.WithRecords;
+
     /// <inheritdoc cref="PeerVersions.Oldest"/>
     public static int Oldest => PeerVersions.Oldest;
 

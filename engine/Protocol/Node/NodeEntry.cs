@@ -6,6 +6,7 @@ using Aurigraph.Node.Events;
 using Aurigraph.Node.Ledger;
 using Aurigraph.Node.Operations;
 using Aurigraph.Node.Ports;
+using Aurigraph.Node.Records;
 using Aurigraph.Units;
 
 namespace Aurigraph.Node;
@@ -53,6 +54,8 @@ public sealed class NodeEntry
             _link.Admission.Tell(new Submission(group));
     }
 
+    private IActorRef Ledger => _self.Role == NodeRole.Validator ? _link.Replica : _link.StreamSubscriber;
+
     /// <summary>Requests an operation on the key-value store. The node must be a validator (see <see cref="NodeSettings.IsValidator"/>).
     /// The answer goes to <see cref="NodePorts.Clients"/>. A request that arrives before the node has started is lost.</summary>
     public void Operate(OperationRequest request) => _link.Replica.Tell(request);
@@ -62,11 +65,21 @@ public sealed class NodeEntry
     /// <param name="answer">Called once, unless the node stops; with null if it has no balances now. Must not block.</param>
     public void ReadAccounts(long[] accounts, Action<AccountReading[]?> answer)
     {
-        IActorRef ledger = _self.Role == NodeRole.Validator ? _link.Replica : _link.StreamSubscriber;
-        if (ledger.IsNobody())
+        if (Ledger.IsNobody())
             answer(null);
         else
-            ledger.Tell(new ReadAccount(accounts, answer));
+            Ledger.Tell(new ReadAccount(accounts, answer));
+    }
+
+    /// <summary>Reads a record between two batches. The caller bounds how many requests wait.</summary>
+    /// <param name="key">A valid key.</param>
+    /// <param name="answer">Called once, unless the node stops; with null if it has no records now. Must not block.</param>
+    public void ReadRecord(string key, Action<RecordReading?> answer)
+    {
+        if (Ledger.IsNobody())
+            answer(null);
+        else
+            Ledger.Tell(new ReadRecord(key, answer));
     }
 
     /// <summary>Requests a set of voters. The node must be a validator. Call this on all validators, including those that start

@@ -1,5 +1,6 @@
 using Aurigraph.Applications;
 using Aurigraph.Applications.Mixes;
+using Aurigraph.Applications.Records;
 using Aurigraph.Applications.Schedules;
 using Aurigraph.Consensus.Streaming;
 using Aurigraph.Node.Ledger;
@@ -75,6 +76,9 @@ public sealed record NodeSettings
 
     /// <summary>The user's own application, which must be the same on all nodes; null for the built-in one.</summary>
     public IApplication? Application { get; init; }
+
+    /// <summary>The limits of the records of the <see cref="Application"/>, over all its versions.</summary>
+    public RecordLimits Records => RecordLimits.OfAllVersions(Application);
 
     /// <summary>The earlier versions and the skipped calls of the <see cref="Application"/>; empty without one.</summary>
     public ExecutionSchedule Schedule { get; init; } = ExecutionSchedule.Empty;

@@ -126,6 +126,12 @@ internal sealed class CallGuard : IDisposable
 
         public bool KeepsTotal => code.KeepsTotal;
 
+        public int RecordBytesMax => code.RecordBytesMax;
+
+        public int KeysMax => code.KeysMax;
+
+        public void SetUp(InitialState state) => code.SetUp(state);
+
         public void Generate(TransactionDraft draft) => code.Generate(draft);
 
         public bool Execute(Transaction transaction, AccountValues values) => guard.Run(code, transaction,

@@ -1,8 +1,8 @@
 using System.Security.Cryptography;
 using Aurigraph.Applications;
+using Aurigraph.Applications.Records;
 using Aurigraph.Experiment;
 using Aurigraph.Scenarios.Hosting;
-using Aurigraph.Worlds;
 
 namespace Aurigraph.Fuzzing;
 
@@ -16,16 +16,18 @@ public static class CallSample
     /// <summary>Begins each line, so that whatever else the application prints is left out.</summary>
     private const string Mark = "call\t";
 
-    /// <summary>Returns a line with the call and its result for each call. The sample ends at a call that would stop a node, or that the
-    /// application fails to generate; the seeds report those.</summary>
+    /// <summary>Returns a line with the call and its result for each call. The sample ends at a call that would stop a node, or where the
+    /// application fails to set up its state or to generate a call; the seeds report those.</summary>
     public static IEnumerable<string> Lines(IApplication application, Accounts accounts)
     {
         using var guard = new CallGuard(endSeed: () => { });
         IApplication guarded = guard.Around(application);
-        var load = new SampledLoad(application, accounts);
+        long records = Math.Min(accounts.Records, SampledSetUp.RecordsMax);
+        var load = new SampledLoad(application, accounts with { Records = records });
         var values = new AccountValues();
-        Dictionary<int, long> ledger = [];
-        while (load.Count < Calls && !load.IsComplete && Next(load) is { } call)
+        if (SetUp(new Genesis(application, accounts.Count, records)) is not { } ledger)
+            yield break;
+        while (load.Count < Calls && !load.IsComplete && !ledger.IsFull && Next(load) is { } call)
         {
             string result = Execute(guarded, call, values, ledger);
             if (guard.Finding is not null)
@@ -58,6 +60,20 @@ public static class CallSample
     private static IEnumerable<string[]> Fields(IEnumerable<string> lines) =>
         lines.Select(line => line.Split(Mark, 2)).Where(parts => parts.Length == 2).Select(parts => parts[1].Split('\t'));
 
+    private static SampleLedger? SetUp(Genesis genesis)
+    {
+        var ledger = new SampleLedger();
+        try
+        {
+            genesis.WriteTo(ledger);
+            return ledger;
+        }
+        catch (ApplicationSetUpException)
+        {
+            return null;
+        }
+    }
+
     private static CopiedCall? Next(SampledLoad load)
     {
         try
@@ -71,15 +87,16 @@ public static class CallSample
     }
 
     /// <summary>Executes a call on the ledger, and says what became of it.</summary>
-    private static string Execute(IApplication application, CopiedCall call, AccountValues values, Dictionary<int, long> ledger)
+    private static string Execute(IApplication application, CopiedCall call, AccountValues values, SampleLedger ledger)
     {
-        Span<long> opened = values.Open(call.Transaction);
-        foreach ((int place, int account) in call.Writes.Concat(call.Reads).Index())
-            opened[place] = ledger.GetValueOrDefault(account, LedgerSetup.InitialBalance);
-        if (!values.Run(application, call.Transaction))
-            return values.Failure is null ? "is declined" : "is invalid";
-        foreach (int account in call.Writes)
-            ledger[account] = values[account];
-        return $"leaves the values [{string.Join(", ", call.Writes.Select(account => ledger[account]))}]";
+        bool isApplied = ledger.Run(application, call, values);
+        if (values.Failure is not null)
+            return "is invalid";
+        string code = values.ResultCode == 0 ? "" : $" with the result code {values.ResultCode}";
+        if (!isApplied)
+            return $"is declined{code}";
+        IEnumerable<string> records = values.ChangedRecords.Select(record => $", {RecordKeys.Quoted(record.Key)} "
+            + (record.Value is null ? "deleted" : $"with the hash {Convert.ToHexStringLower(SHA256.HashData(record.Value), 0, 8)}"));
+        return $"leaves the values [{string.Join(", ", call.Writes.Select(account => values[account]))}]{string.Concat(records)}{code}";
     }
 }

@@ -6,6 +6,7 @@ using Aurigraph.Node.Ledger;
 using Aurigraph.Node.Transactions;
 using Aurigraph.Storage;
 using Aurigraph.Storage.Folders;
+using Aurigraph.Storage.States;
 using Aurigraph.Units;
 
 namespace Aurigraph.Worlds;
@@ -21,7 +22,9 @@ public static class LedgerSetup
     public static AccountSettings AccountsOf(ExperimentDefinition experiment) => new(experiment.Workload.Accounts.Count, InitialBalance)
     {
         HasNonces = experiment.Storage.Nonces == NonceRule.Ordered,
-        KeepsTotal = experiment.Application is not { } own || new ScheduledApplication(own, experiment.Schedule).KeepsTotal,
+        // After a set-up, stores do not know the total. Each call is still checked.
+        KeepsTotal = experiment.Application is not { } own
+            || (!experiment.SetUp.SetsAccounts && new ScheduledApplication(own, experiment.Schedule).KeepsTotal),
     };
 
     /// <summary>The name and the version of the user's own application; empty for the built-in one.</summary>
@@ -38,6 +41,7 @@ public static class LedgerSetup
             Kinds = experiment.Workload.Mix?.Kinds.Count ?? 0,
             CpuNsMax = (long)Math.Ceiling(experiment.Workload.Mix?.Kinds.Max(kind => kind.CpuNs) ?? 0),
             Application = experiment.Application,
+            Records = experiment.RecordLimits(),
         };
     }
 
@@ -73,7 +77,9 @@ public static class LedgerSetup
         AccountSettings? whole = settings.WholeCheckpointEntries is null ? null : settings.Accounts;
         var stored = NodeStorageSettings.Of(
             experiment.Live.Cluster, settings.Self, container, experiment.Storage, onDisk, experiment.Workload.Accounts.AtStart);
-        return stored with { State = stored.State with { WholeAccounts = whole }, Ledger = FolderOf(experiment) };
+        StoredApplication? own = settings is { KeepsAccounts: true, Application: not null }
+            ? new StoredApplication(settings.Accounts!, settings.Records.HasRecords, experiment.Genesis()) : null;
+        return stored with { State = stored.State with { WholeAccounts = whole, Application = own }, Ledger = FolderOf(experiment) };
     }
 
     private static PeerSettings PeersOf(ExperimentDefinition experiment) => new()

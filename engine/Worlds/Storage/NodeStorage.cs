@@ -2,6 +2,7 @@ using Aurigraph.Experiment;
 using Aurigraph.Node.Ledger;
 using Aurigraph.Node.Membership;
 using Aurigraph.Node.Ports;
+using Aurigraph.Node.Records;
 using Aurigraph.Ordering.Batches;
 using Aurigraph.Storage.Archives;
 using Aurigraph.Storage.Folders;
@@ -78,6 +79,10 @@ public sealed class NodeStorage : IAsyncDisposable
 
     /// <summary>Reads the memory that the state store holds; null with LevelDB, which does not tell. Thread-safe.</summary>
     public StoreMemory? StateMemory() => State is DatabaseStateStore database ? database.Memory : new StoreMemory(0, 0);
+
+    /// <summary>Reads all stored records, and sums them up. It blocks meanwhile.</summary>
+    /// <exception cref="StorageException">They cannot be read.</exception>
+    public RecordTotals CountRecords() => (State as DatabaseStateStore)?.CountRecords() ?? default;
 
     /// <summary>Returns the state that the node starts from.</summary>
     /// <exception cref="CorruptStoreException">It is damaged, or older than the beginning of the log.</exception>

@@ -1,5 +1,7 @@
 using Aurigraph.Applications;
 using Aurigraph.Applications.Mixes;
+using Aurigraph.Applications.Records;
+using Aurigraph.Applications.Schedules;
 using Aurigraph.Experiment;
 using Aurigraph.Scenarios.Costs;
 using Aurigraph.Scenarios.Hosting;
@@ -18,7 +20,7 @@ internal static class ApplicationBuilder
     /// <summary>The table of the catalog in which no work takes time.</summary>
     private const string FreeTable = "free";
 
-    /// <summary>Returns the experiment with its application. Adds an error if the application's generator fails.</summary>
+    /// <summary>Returns the experiment with its application. Adds an error if the application's generator or set-up fails.</summary>
     /// <param name="experiment">The experiment as the other keys describe it.</param>
     /// <param name="root">The values of a scenario that was checked without errors.</param>
     /// <param name="context">Receives the error.</param>
@@ -29,10 +31,9 @@ internal static class ApplicationBuilder
             return experiment;
         try
         {
-            return With(HostedApplication.Named(name)!, experiment, root.Get(ScenarioKeys.Costs)) with
-            {
-                Schedule = ExecutionKeys.Schedule(root.GetOr(ScenarioKeys.Execution, null)),
-            };
+            HostedApplication hosted = HostedApplication.Named(name)!;
+            ExecutionSchedule schedule = ExecutionKeys.Schedule(root.GetOr(ScenarioKeys.Execution, null));
+            return WithState(hosted, With(hosted, experiment, root.Get(ScenarioKeys.Costs)) with { Schedule = schedule });
         }
         catch (FaultyApplicationException problem)
         {
@@ -60,12 +61,34 @@ internal static class ApplicationBuilder
         };
     }
 
+    /// <summary>Adds what the application sets up, and keeps the records of a batch within <see cref="RecordLimits.BatchBytesMax"/>.
+    /// </summary>
+    private static ExperimentDefinition WithState(HostedApplication hosted, ExperimentDefinition experiment)
+    {
+        // The schedule is not checked yet, so it may name a version that the program lacks.
+        int? first = experiment.Schedule.EarlierVersionAt(1);
+        IApplication code = ScheduledApplication.VersionsOf(hosted.Code).FirstOrDefault(one => one.Version == first) ?? hosted.Code;
+        int calls = Math.Min(experiment.Batching.MaxTransactions, experiment.RecordLimits().BatchCallsMax);
+        return experiment with
+        {
+            SetUp = hosted.SetUpFor(new Genesis(code, experiment.Workload.Accounts.Count, experiment.Workload.Accounts.Records)),
+            Batching = experiment.Batching with { MaxTransactions = calls },
+        };
+    }
+
     private static string? WhyGuessed(IApplication application, ApplicationCosts? timed, string[] untimed, Duration guess)
     {
+        string[] declined = [.. timed?.Kinds.Where(kind => kind.Declined >= 1).Select(kind => kind.Name) ?? []];
         string? cause = timed is null ? $"The cost table has no times for it, so projections assume {guess} for each transaction"
             : timed.Version != application.Version ? $"The cost table has the times of version {timed.Version}"
             : untimed.Length > 0 ? $"The cost table has no time for {string.Join(", ", untimed)}, so projections assume {guess}"
             : null;
+        if (cause is null && declined.Length > 0)
+        {
+            return $"The CPU time of {application.Name} version {application.Version} is a guess. No call of {string.Join(", ", declined)} "
+                + "took effect while it was timed, so only its refusal was measured. Let SetUp write a state in which such calls succeed, "
+                + "and measure again.";
+        }
         return cause is null ? null : $"The CPU time of {application.Name} version {application.Version} is a guess. {cause}. " +
             $"Measure it with `{ProgramName.Text} calibrate --application --out costs.yaml`, and set `costs: costs.yaml`.";
     }

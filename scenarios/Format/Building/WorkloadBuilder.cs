@@ -32,17 +32,18 @@ internal static class WorkloadBuilder
         Resends = workload.Get(WorkloadKeys.Client).GetOr(WorkloadKeys.Resend, false),
         SubmitTo = workload.Get(WorkloadKeys.SubmitTo).Role,
         ToLeader = workload.Get(WorkloadKeys.SubmitTo).ToLeader,
-        Accounts = Accounts(workload.Get(WorkloadKeys.Accounts)),
+        Accounts = Accounts(workload.Get(WorkloadKeys.Accounts), workload.GetOr(WorkloadKeys.Records, null)),
         Operations = workload.Get(WorkloadKeys.Operations).Group is { } operations ? Operations(operations) : null,
         QueriesPerTransaction = QueriesOf(workload),
         Stages = Stages(workload.Get(WorkloadKeys.Stages), loadTime),
     };
 
-    private static Accounts Accounts(KeyValues accounts) =>
+    private static Accounts Accounts(KeyValues accounts, KeyValues? records) =>
         new(accounts.Get(WorkloadKeys.AccountCount),
             accounts.Get(WorkloadKeys.Skew).Group is { } skew ? skew.Get(WorkloadKeys.SkewZipf) : 0)
         {
             Existing = accounts.Get(WorkloadKeys.AccountsExisting),
+            Records = records?.Get(WorkloadKeys.RecordsExisting) ?? Experiment.Accounts.UsualRecords,
         };
 
     /// <summary>Adds an error if clients that send transactions again could pay twice.</summary>

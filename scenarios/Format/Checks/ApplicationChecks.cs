@@ -26,12 +26,18 @@ internal static class ApplicationChecks
     /// <summary>Adds an error if the network cannot take the application's transactions.</summary>
     public static void Limits(KeyValues root, ExperimentDefinition experiment, ReadContext context)
     {
+        KeyValues workload = root.Get(ScenarioKeys.Workload);
+        if (workload.Has(WorkloadKeys.Records) && !experiment.RecordLimits().HasRecords)
+            context.Errors.Add(workload.At(WorkloadKeys.Records), workload.PathOf(WorkloadKeys.Records),
+                "only an application with a `RecordBytesMax` above 0 has records; select one with `application`, or remove `records`");
         if (experiment is not { Application: not null, Workload.Mix: { } mix })
             return;
         if (MixChecks.TooLarge(experiment, mix.LargestSize) is { } error)
             Refuse(root, $"the application's largest kind does not fit: {error}", context);
-        if (experiment.Live.ProtocolVersion < ProtocolVersions.WithCalls)
-            Refuse(root, $"an application needs protocol version {ProtocolVersions.WithCalls}; remove `live.protocolVersion`", context);
+        if (experiment.Live.ProtocolVersion < experiment.VersionForCalls())
+            Refuse(root, $"the application needs protocol version {experiment.VersionForCalls()}; remove `live.protocolVersion`", context);
+        if (experiment.Storage.Engine == StateEngine.Memory && experiment.Genesis() is not null)
+            Refuse(root, "an application with records or a set-up needs a database; remove `storage.engine: memory`", context);
     }
 
     private static IReadOnlyList<string> ProblemsOf(string name, HostedApplication? hosted) => hosted switch

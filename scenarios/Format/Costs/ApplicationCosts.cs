@@ -31,7 +31,10 @@ public sealed record ApplicationCosts(string Name, int Version, IReadOnlyList<Ki
             return null;
         Stated<double> factor = FactorIn(table);
         KindCost[] kinds = [.. group.Get(ApplicationCostKeys.Kinds)
-            .Select(kind => new KindCost(kind.Value.Get(ApplicationCostKeys.KindName), kind.Value.Get(ApplicationCostKeys.Cpu)))];
+            .Select(kind => new KindCost(kind.Value.Get(ApplicationCostKeys.KindName), kind.Value.Get(ApplicationCostKeys.Cpu))
+            {
+                Declined = kind.Value.GetOr(ApplicationCostKeys.Declined, 0),
+            })];
         return new(name, version, kinds) { Factor = factor.Value, Uncertainty = factor.Uncertainty, Source = factor.Source };
     }
 
@@ -48,6 +51,8 @@ public sealed record ApplicationCosts(string Name, int Version, IReadOnlyList<Ki
             KeyValues item = new(ApplicationCostKeys.Kind, nowhere, "");
             item.Set(ApplicationCostKeys.KindName, kind.Name, null);
             item.Set(ApplicationCostKeys.Cpu, kind.CpuNs, null);
+            if (kind.Declined > 0)
+                item.Set(ApplicationCostKeys.Declined, kind.Declined, null);
             items.Add(new ListItem<KeyValues>(item, nowhere, ""));
         }
         KeyValues group = new(ApplicationCostKeys.Group, nowhere, CostKeys.Application.Name);
@@ -62,4 +67,8 @@ public sealed record ApplicationCosts(string Name, int Version, IReadOnlyList<Ki
 /// <summary>The time of one kind of transaction.</summary>
 /// <param name="Name">The name of the kind.</param>
 /// <param name="CpuNs">The mean CPU time to execute one, in nanoseconds; from 0 to one second.</param>
-public sealed record KindCost(string Name, double CpuNs);
+public sealed record KindCost(string Name, double CpuNs)
+{
+    /// <summary>The share of the sample that had no effect, from 0 to 1. It is 1 only if no transaction took effect.</summary>
+    public double Declined { get; init; }
+}

@@ -1,9 +1,10 @@
 using Aurigraph.Applications;
 using Aurigraph.Applications.Mixes;
+using Aurigraph.Applications.Records;
 
 namespace Aurigraph.Scenarios.Hosting;
 
-/// <summary>Checks the name, the version and the kinds that an application declares.</summary>
+/// <summary>Checks the name, the version, the limits and the kinds that an application declares.</summary>
 internal static class DeclarationRules
 {
     private const int NameMax = 64;
@@ -24,6 +25,14 @@ internal static class DeclarationRules
             && (previous.Name != application.Name || previous.Version >= application.Version))
             yield return $"{type}.Previous is version {previous.Version} of `{previous.Name}`; return an application with the name "
                 + $"`{application.Name}` and a version below {application.Version}, or null";
+        var records = RecordLimits.Of(application);
+        if (application.RecordBytesMax is < 0 or > RecordLimits.ValueBytesCeiling)
+            yield return $"{type}.RecordBytesMax is {application.RecordBytesMax}; use 0 to {RecordLimits.ValueBytesCeiling}";
+        else if (records is { HasRecords: true, KeysMax: < 1 or > RecordLimits.KeysCeiling })
+            yield return $"{type}.KeysMax is {records.KeysMax}; use 1 to {RecordLimits.KeysCeiling}";
+        else if (records.CallBytesMax > RecordLimits.BatchBytesMax)
+            yield return $"{type} lets one transaction name {records.CallBytesMax} bytes of records, but at most "
+                + $"{RecordLimits.BatchBytesMax} are allowed; lower KeysMax or RecordBytesMax";
         IReadOnlyList<string> kinds = application.Kinds ?? [];
         if (kinds.Count is 0 or > TransactionMix.KindsMax)
             yield return $"{type}.Kinds has {kinds.Count} names; list 1 to {TransactionMix.KindsMax} kinds of transactions";

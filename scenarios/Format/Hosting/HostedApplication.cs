@@ -2,7 +2,9 @@ using System.Collections.Concurrent;
 using System.Runtime.CompilerServices;
 using Aurigraph.Applications;
 using Aurigraph.Applications.Mixes;
+using Aurigraph.Applications.Records;
 using Aurigraph.Applications.Schedules;
+using Aurigraph.Applications.Trials;
 using Aurigraph.Experiment;
 
 namespace Aurigraph.Scenarios.Hosting;
@@ -17,6 +19,7 @@ public sealed class HostedApplication
 
     private readonly Lazy<IReadOnlyList<UnrepeatableUse>> _uses;
     private readonly ConcurrentDictionary<(Accounts Accounts, string Times), TransactionMix> _mixes = new();
+    private readonly ConcurrentDictionary<(int Version, long Accounts, long Records), SetUpSample> _setUps = new();
 
     private HostedApplication(IApplication code) => (Code, _uses) = (code, new(() => UsesIn(code)));
 
@@ -42,10 +45,15 @@ public sealed class HostedApplication
     /// <summary>Returns the same instance for the same object, so that each is examined only once.</summary>
     public static HostedApplication Of(IApplication code) => Known.GetValue(code, known => new HostedApplication(known));
 
-    /// <summary>The application that a scenario selects with a name: <see cref="Current"/>, or the one that <c>fuzz</c> brings along.
-    /// Null if neither has that name.</summary>
+    /// <summary>The application that a scenario selects with a name: <see cref="Current"/>, or one that <c>fuzz</c> brings along.
+    /// Null if none has that name.</summary>
     public static HostedApplication? Named(string name) =>
-        Current?.Code.Name == name ? Current : name == TrialTokens.OwnName ? Of(TrialTokens.Newest) : null;
+        Current?.Code.Name == name ? Current : name switch
+        {
+            TrialTokens.OwnName => Of(TrialTokens.Newest),
+            TrialRecords.OwnName => Of(TrialRecords.Instance),
+            _ => null,
+        };
 
     /// <summary>Makes this the <see cref="Current"/> application for some work and the tasks that it starts. Other threads are not
     /// affected, so parallel tests can use different objects with one name.</summary>
@@ -70,6 +78,15 @@ public sealed class HostedApplication
             _mixes.Clear();
         return _mixes.GetOrAdd((accounts, string.Join(' ', cpuNs)),
             static (key, of) => SampledMix.Of(of.Code, key.Accounts, of.cpuNs), (Code, cpuNs));
+    }
+
+    /// <summary>Like <see cref="SampledSetUp.Of"/>, but remembered.</summary>
+    internal SetUpSample SetUpFor(Genesis genesis)
+    {
+        if (_setUps.Count > MixesMax)
+            _setUps.Clear();
+        return _setUps.GetOrAdd(
+            (genesis.FirstVersion.Version, genesis.Accounts, genesis.Records), static (_, of) => SampledSetUp.Of(of), genesis);
     }
 
     private static UnrepeatableUse[] UsesIn(IApplication code) =>

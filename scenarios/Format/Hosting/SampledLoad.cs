@@ -1,5 +1,6 @@
 using Aurigraph.Applications;
 using Aurigraph.Applications.Mixes;
+using Aurigraph.Applications.Records;
 using Aurigraph.Experiment;
 using Aurigraph.Units;
 
@@ -12,6 +13,9 @@ public sealed class SampledLoad
     private const int TransactionsMax = 20_000;
     private const long BytesMax = 256_000_000;
 
+    /// <summary>The log index of the transactions rises as if batches had this size.</summary>
+    private const int TransactionsPerEntry = 10;
+
     private readonly IApplication _application;
     private readonly TransactionDraft _draft;
     private readonly int _kinds;
@@ -20,8 +24,7 @@ public sealed class SampledLoad
     /// <summary>Begins a sample for a ledger with these accounts.</summary>
     public SampledLoad(IApplication application, Accounts accounts)
     {
-        var draws = new SeededGenerator(1);
-        _draft = new TransactionDraft(draws, new AccountDraw(accounts, draws.Derive("accounts")).Next, accounts.Count);
+        _draft = LoadDrafts.For(accounts, new SeededGenerator(1));
         (_application, _kinds) = (application, application.Kinds.Count);
     }
 
@@ -34,7 +37,8 @@ public sealed class SampledLoad
     private string Method => $"{_application.GetType().Name}.{nameof(IApplication.Generate)}";
 
     /// <summary>Generates a transaction, which is valid until the next call.</summary>
-    /// <exception cref="FaultyApplicationException">The generator threw, or chose a kind that does not exist.</exception>
+    /// <exception cref="FaultyApplicationException">The generator threw, chose a kind that does not exist, or named too many
+    /// keys.</exception>
     public Transaction Next()
     {
         Count++;
@@ -51,8 +55,10 @@ public sealed class SampledLoad
         }
         if (_draft.Kind >= _kinds)
             throw new FaultyApplicationException($"{Method} chose kind {_draft.Kind}; choose a position in Kinds, from 0 to {_kinds - 1}");
+        if (_draft.Made.KeyCount > 0 && RecordLimits.Of(_application).ProblemOf(_draft.Made) is { } problem)
+            throw new FaultyApplicationException($"{Method} made an invalid transaction. {problem.TrimEnd('.')}; raise that limit");
         _bytes += CallLimits.SizeOf(_draft.Made);
-        return _draft.Made;
+        return _draft.Made with { LogIndex = 1 + (Count / TransactionsPerEntry) };
     }
 
     /// <summary>Like <see cref="Next()"/>, but checks that a second sample at the same position gets the same transaction.</summary>
@@ -60,7 +66,8 @@ public sealed class SampledLoad
     {
         Transaction made = Next(), again = twin.Next();
         return made.Kind == again.Kind && made.Writes.SequenceEqual(again.Writes) && made.Reads.SequenceEqual(again.Reads)
-            && made.Data.SequenceEqual(again.Data)
+            && made.WriteKeys.SequenceEqual(again.WriteKeys) && made.ReadKeys.SequenceEqual(again.ReadKeys)
+            && made.Signer == again.Signer && made.Data.SequenceEqual(again.Data)
             ? made
             : throw new FaultyApplicationException($"{Method} made two different transactions from the same random numbers; " +
                 "keep no state in the application, and take every choice from the draft");

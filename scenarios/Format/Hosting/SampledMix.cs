@@ -6,7 +6,8 @@ using Aurigraph.Units;
 namespace Aurigraph.Scenarios.Hosting;
 
 /// <summary>Describes the load of an application as a mix, for the models that do not execute it. Sizes and numbers of accounts are rounded
-/// up. Conflicts become one hot account, which gets as much of the work as the longest chains of conflicts in the sample have.</summary>
+/// up, and a record counts as an account. Conflicts become one hot account, which gets as much of the work as the longest chains of
+/// conflicts in the sample have.</summary>
 internal sealed class SampledMix
 {
     /// <summary>Chains are measured in batches of this many transactions. In larger batches, they are a smaller share of the
@@ -59,7 +60,8 @@ internal sealed class SampledMix
             Transaction made = load.Next(twin);
             int size = CallLimits.SizeOf(made);
             (long count, long bytes, long reads, long writes) = _sums[made.Kind];
-            _sums[made.Kind] = (count + 1, bytes + size, reads + made.Reads.Length, writes + made.Writes.Length);
+            _sums[made.Kind] = (count + 1, bytes + size,
+                reads + made.Reads.Length + made.ReadKeys.Length, writes + made.Writes.Length + made.WriteKeys.Length);
             _largestBytes = Math.Max(_largestBytes, size);
             chain.Add(made, Weight(_cpuNs[made.Kind]));
             slowestNs = Math.Max(slowestNs, Weight(_cpuNs[made.Kind]));
@@ -75,8 +77,8 @@ internal sealed class SampledMix
         return new TransactionKind(name, (double)count / sampled, new ByteCount(Math.Max(CallLimits.HeadBytes, Mean(bytes))))
         {
             CpuNs = _cpuNs[kind],
-            Reads = Mean(reads),
-            Writes = Mean(writes),
+            Reads = Math.Min(CallLimits.AccountsMax, Mean(reads)),
+            Writes = Math.Min(CallLimits.AccountsMax, Mean(writes)),
         };
     }
 }

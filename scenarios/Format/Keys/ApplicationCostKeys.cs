@@ -23,7 +23,10 @@ internal static class ApplicationCostKeys
     public static readonly Key<double> Cpu = new("cpu", new PlainShape<double>(Quantities.Cost),
         "Mean CPU time to execute a transaction of this kind.") { IsRequired = true };
 
-    public static readonly GroupShape Kind = new("a kind of transaction", KindName, Cpu) { Flow = true };
+    public static readonly Key<double> Declined = new("declined", Quantities.Probability,
+        "Share of this kind that had no effect in the sample. With 100%, results call the time a guess.") { DefaultNote = "0%" };
+
+    public static readonly GroupShape Kind = new("a kind of transaction", KindName, Cpu, Declined) { Flow = true };
 
     public static readonly Key<IReadOnlyList<ListItem<KeyValues>>> Kinds = new("kinds",
         new ListShape<KeyValues>(Kind, 1, TransactionMix.KindsMax), "Kinds of transactions that were timed.") { DefaultNote = FromBase };

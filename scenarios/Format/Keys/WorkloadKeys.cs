@@ -130,6 +130,10 @@ internal static class WorkloadKeys
     public static readonly Key<KeyValues> Accounts = new("accounts",
         new GroupShape("the accounts group", AccountCount, Skew, AccountsExisting) { Flow = true },
         "Accounts that transactions read and write.") { Default = "{}" };
+    public static readonly Key<int> RecordsExisting = new("existing", Quantities.Count.Between(0, 2_000_000_000),
+        "Number of records that the application is asked to set up before the first transaction.") { IsRequired = true };
+    public static readonly Key<KeyValues> Records = new("records", new GroupShape("the records group", RecordsExisting) { Flow = true },
+        "Records of your own application.") { DefaultNote = "1,000 records, if the application has any" };
     public static readonly Key<Either<string>> Operations = new("operations", new EitherShape<string>(NoneAlone, OperationKeys.Group),
         "Clients of a small key-value store on the validators, in addition to the transactions. Any validator answers reads, " +
         "and the leader orders writes. The results are checked for linearizability.") { Default = "none" };
@@ -143,5 +147,5 @@ internal static class WorkloadKeys
         "Offered load over time. The stages start at 0 and must cover `warmup` and `duration`.") { IsRequired = true };
 
     public static readonly GroupShape Group = new("the workload group", TransactionSize, Arrival, Retry, Client, SubmitTo, Imbalance,
-        Accounts, MixKeys.Mix, Queries, Operations, Stages);
+        Accounts, Records, MixKeys.Mix, Queries, Operations, Stages);
 }

@@ -1,3 +1,5 @@
+using System.Text;
+
 namespace Aurigraph.Applications.Mixes;
 
 /// <summary>The sizes of a call: a transaction that states its own length and accounts. They are part of the ledger's format.</summary>
@@ -16,5 +18,15 @@ public static class CallLimits
     public static int SizeOf(int accounts, int dataBytes) => HeadBytes + (accounts * sizeof(int)) + dataBytes;
 
     /// <inheritdoc cref="SizeOf(int, int)"/>
-    public static int SizeOf(in Transaction call) => SizeOf(call.Writes.Length + call.Reads.Length, call.Data.Length);
+    public static int SizeOf(in Transaction call) => SizeOf(call.Writes.Length + call.Reads.Length, call.Data.Length)
+        + (call.KeyCount == 0 ? 0 : SizeOf(call.WriteKeys) + SizeOf(call.ReadKeys));
+
+    /// <summary>A list of keys has their number in two bytes, and each key has its length in two bytes.</summary>
+    private static int SizeOf(ReadOnlySpan<string> keys)
+    {
+        int bytes = sizeof(ushort);
+        foreach (string key in keys)
+            bytes += sizeof(ushort) + Encoding.UTF8.GetByteCount(key);
+        return bytes;
+    }
 }

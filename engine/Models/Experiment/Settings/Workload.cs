@@ -133,9 +133,15 @@ public sealed record RetryPolicy(Duration After, int Max, Duration? Timeout = nu
 /// <param name="Zipf">Zipf exponent of their popularity; 0 if all are equally popular.</param>
 public sealed record Accounts(long Count, double Zipf)
 {
+    /// <summary>The value of <see cref="Records"/> if a scenario states none.</summary>
+    public const long UsualRecords = 1_000;
+
     /// <summary>Share of the accounts that exist when the run starts, from 0 to 1. Each of the others is created by its first transaction,
     /// which makes the state grow.</summary>
     public double Existing { get; init; } = 1;
+
+    /// <summary>The number of records that an application is asked to set up beside the accounts; not negative.</summary>
+    public long Records { get; init; } = UsualRecords;
 
     /// <summary>Number of accounts that exist when the run starts.</summary>
     public long AtStart => (long)Math.Round(Count * Existing);

@@ -24,6 +24,7 @@ public sealed class NetworkAgreement : IChore
     private readonly IAgreementStore _folder;
     private readonly NodeLink _node;
     private readonly HistoryGuard _history;
+    private readonly int _versionForCalls;
     private StoredVersions _stored;
     private int _admitted;
     private bool _hasRequestedVoters;
@@ -50,7 +51,10 @@ public sealed class NetworkAgreement : IChore
             Late = settings.Mix is null ? [] : settings.Joining,
         };
         _stored = folder.Versions;
-        if (settings.IsValidator)
+        _versionForCalls = PeerVersions.ForCalls(settings.Records.HasRecords);
+        // A node that has agreed on a version and has dropped its record is past the founding, even if its log is still empty.
+        bool isPastFounding = _stored is { Founding: null, State: > PeerVersions.Oldest };
+        if (settings.IsValidator && !isPastFounding)
             _rules.Founding = MayBeFounding() ? new FoundingRecord(Newest, _stored.Founding?.Met ?? []) : _stored.Founding;
         LearnFounders();
         history.Changed += Wake;
@@ -89,7 +93,7 @@ public sealed class NetworkAgreement : IChore
         get
         {
             lock (_gate)
-                return _stored.State >= PeerVersions.WithCalls;
+                return _stored.State >= _versionForCalls;
         }
     }
 

@@ -11,7 +11,8 @@ namespace Aurigraph.Node.Calls;
 /// <param name="settings">The settings of a node with accounts.</param>
 /// <param name="compute">Has the threads.</param>
 /// <param name="watch">Learns which calls are running; null if nothing watches.</param>
-internal sealed class CallExecutor(NodeSettings settings, IComputePort compute, CallWatch? watch)
+/// <param name="records">The records of the ledger; null if it has none.</param>
+internal sealed class CallExecutor(NodeSettings settings, IComputePort compute, CallWatch? watch, IRecordAccess? records = null)
 {
     private readonly IApplication _application = settings.Application ?? new Payments(spend: compute.Spend);
 
@@ -27,6 +28,7 @@ internal sealed class CallExecutor(NodeSettings settings, IComputePort compute, 
         Range[] ranges = new TransactionRanges(content, execution.Size).ToArray();
         execution.Outcomes = new TransferOutcome[ranges.Length];
         execution.Effects = settings.Application is null ? [] : new ulong[ranges.Length];
+        execution.ResultCodes = settings.Application is null ? [] : new ushort[ranges.Length];
         // If the process ends in the same entry again, only one call can be the cause.
         int threads = settings.ApplyParallelism == 1 || watch?.WasInterruptedIn(execution.Index) == true ? 1
             : ParallelWork.Threads(ContractsNs(content, ranges), ranges.Length, settings.ApplyParallelism);
@@ -34,7 +36,7 @@ internal sealed class CallExecutor(NodeSettings settings, IComputePort compute, 
         if (lanes is [var only])
         {
             for (int i = 0; i < ranges.Length; i++)
-                execution.Note(i, only.Run(execution.Content[ranges[i]], execution.PlaceOf(i), balances), only.Effect);
+                execution.Note(i, only.Run(execution.Content[ranges[i]], execution.PlaceOf(i), balances), only);
             return;
         }
         foreach (Range range in ranges)
@@ -45,8 +47,15 @@ internal sealed class CallExecutor(NodeSettings settings, IComputePort compute, 
     private ExecutionLane LaneAt(int number)
     {
         if (number == _lanes.Count)
-            _lanes.Add(
-                new ExecutionLane(_application, settings.Accounts!) { Schedule = settings.Schedule, Watch = watch, Number = number });
+        {
+            _lanes.Add(new ExecutionLane(_application, settings.Accounts!)
+            {
+                Schedule = settings.Schedule,
+                Watch = watch,
+                Records = records,
+                Number = number,
+            });
+        }
         return _lanes[number];
     }
 
@@ -86,7 +95,7 @@ internal sealed class CallExecutor(NodeSettings settings, IComputePort compute, 
 
         public void Finish(int lane)
         {
-            execution.Note(_running[lane], lanes[lane].Finish(balances), lanes[lane].Effect);
+            execution.Note(_running[lane], lanes[lane].Finish(balances), lanes[lane]);
             graph.Finish(_running[lane]);
             IsDone = graph.Unfinished == 0;
         }

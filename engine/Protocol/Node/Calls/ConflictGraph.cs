@@ -1,10 +1,11 @@
 using System.Runtime.InteropServices;
 using Aurigraph.Applications;
+using Aurigraph.Applications.Records;
 
 namespace Aurigraph.Node.Calls;
 
-/// <summary>Says which transactions of a batch may run now. Two conflict if one changes an account that the other names; the later one
-/// then waits for the earlier one. So every order that the graph allows gives the result of the log's order. Pure.</summary>
+/// <summary>Says which transactions of a batch may run now. Two conflict if one changes an account or a record that the other names;
+/// the later one then waits for the earlier one. So every order that the graph allows gives the result of the log's order. Pure.</summary>
 internal sealed class ConflictGraph
 {
     private const int None = -1;
@@ -32,7 +33,7 @@ internal sealed class ConflictGraph
     {
         int number = Unfinished++;
         _transactions.Add((0, None));
-        foreach (int account in transaction.Writes)
+        foreach (int account in RecordKeys.WithAccounts(transaction.Writes, transaction.WriteKeys))
         {
             ref (int Writer, int Readers) use = ref UseOf(account);
             Order(use.Writer, number);
@@ -40,7 +41,7 @@ internal sealed class ConflictGraph
                 Order(_links[link].Transaction, number);
             use = (number, None);
         }
-        foreach (int account in transaction.Reads)
+        foreach (int account in RecordKeys.WithAccounts(transaction.Reads, transaction.ReadKeys))
         {
             ref (int Writer, int Readers) read = ref UseOf(account);
             Order(read.Writer, number);

@@ -1,14 +1,16 @@
 using Aurigraph.Applications;
 using Aurigraph.Applications.Mixes;
+using Aurigraph.Applications.Records;
 using Aurigraph.Applications.Schedules;
 using Aurigraph.Node.Ledger;
+using Aurigraph.Node.Records;
 using Aurigraph.Node.Transactions;
 using Aurigraph.Units;
 
 namespace Aurigraph.Node.Calls;
 
-/// <summary>Passes one transaction at a time through an application, on a copy of its accounts. So a transaction that fails changes
-/// nothing. Not thread-safe.</summary>
+/// <summary>Passes one transaction at a time through an application, on a copy of its accounts and records. So a transaction that fails
+/// changes nothing. Not thread-safe.</summary>
 /// <param name="application">The application. Only the built-in one gets plain transfers.</param>
 /// <param name="accounts">The accounts of the ledger.</param>
 public sealed class ExecutionLane(IApplication application, AccountSettings accounts)
@@ -17,6 +19,7 @@ public sealed class ExecutionLane(IApplication application, AccountSettings acco
 
     private readonly AccountValues _values = new();
     private readonly int[] _payerAndPayee = new int[2];
+    private readonly RecordLimits _limits = RecordLimits.OfAllVersions(application);
     private ReadOnlyMemory<byte> _bytes;
     private CallPlace _place;
     private TransferOutcome _outcome;
@@ -30,6 +33,9 @@ public sealed class ExecutionLane(IApplication application, AccountSettings acco
     /// <summary>Learns which call is running; null if nothing watches.</summary>
     public CallWatch? Watch { get; init; }
 
+    /// <summary>The records of the ledger; null if it has none. They must include the keys that <see cref="KeysOf"/> lists.</summary>
+    public IRecordAccess? Records { get; init; }
+
     /// <summary>Tells this lane from the others of its node, from 0.</summary>
     internal int Number { get; init; }
 
@@ -37,6 +43,12 @@ public sealed class ExecutionLane(IApplication application, AccountSettings acco
 
     /// <summary>A hash of the values that the last finished transaction wrote.</summary>
     public ulong Effect { get; private set; }
+
+    /// <summary>The result code that the application gave that transaction; 0 if it gave none, or the transaction was invalid.</summary>
+    public ushort ResultCode { get; private set; }
+
+    /// <summary>The keys whose records a transaction needs before it can be executed.</summary>
+    public string[] KeysOf(ReadOnlySpan<byte> bytes) => RecordLookup.KeysOf(bytes, accounts.Count, _limits);
 
     /// <summary>Reads a transaction as the application would get it. Returns false if it is none for the application.</summary>
     /// <param name="bytes">One whole transaction.</param>
@@ -62,7 +74,7 @@ public sealed class ExecutionLane(IApplication application, AccountSettings acco
         return Finish(balances);
     }
 
-    /// <summary>Takes one whole transaction, and copies its accounts.</summary>
+    /// <summary>Takes one whole transaction, and copies its accounts and records.</summary>
     internal void Begin(ReadOnlyMemory<byte> bytes, CallPlace at, IBalanceAccess balances)
     {
         (_bytes, _place, _outcome) = (bytes, at, TransferOutcome.Unknown);
@@ -78,6 +90,11 @@ public sealed class ExecutionLane(IApplication application, AccountSettings acco
             values[place++] = balances[account];
         foreach (int account in transaction.Reads)
             values[place++] = balances[account];
+        // Keys beyond the limits were not looked up. They make the transaction invalid before the application sees it.
+        if (transaction.KeyCount == 0 || _limits.ProblemOf(transaction) is not null)
+            return;
+        for (int key = 0; key < transaction.KeyCount; key++)
+            _values.Records[key] = Records!.Get(_values.Keys[key]);
     }
 
     /// <summary>Runs the application, and touches nothing outside this lane.</summary>
@@ -85,18 +102,29 @@ public sealed class ExecutionLane(IApplication application, AccountSettings acco
     {
         if (_outcome != TransferOutcome.Unknown || !TryRead(_bytes.Span, out Transaction transaction))
             return;
-        _outcome = application is Payments ? OutcomeOf(application, transaction) : ExecuteOwn(transaction);
+        _outcome = application is Payments ? OutcomeOf(application, transaction)
+            : ExecuteOwn(transaction with { LogIndex = _place.Entry });
     }
 
-    /// <summary>Writes the accounts back if the transaction has succeeded.</summary>
+    /// <summary>Writes the accounts and records back if the transaction has succeeded.</summary>
     internal TransferOutcome Finish(IBalanceAccess balances)
     {
-        (_bytes, Effect) = (default, (ulong)_outcome);
-        foreach (int account in _outcome == TransferOutcome.Applied ? _values.Writes : [])
+        ResultCode = _outcome is TransferOutcome.Applied or TransferOutcome.Uncovered ? (ushort)_values.ResultCode : default;
+        (_bytes, Effect) = (default, (ulong)_outcome + ((ulong)ResultCode << 8));
+        if (_outcome != TransferOutcome.Applied)
+            return _outcome;
+        foreach (int account in _values.Writes)
         {
             long value = _values[account];
             balances[account] = value;
             Effect = StableHash.Mix(Effect, value);
+        }
+        if (_values.Keys.IsEmpty)
+            return _outcome;
+        foreach ((string key, byte[]? value) in _values.ChangedRecords)
+        {
+            Records!.Put(key, value);
+            Effect = StableHash.Mix(Effect, RecordTotals.Of(key, value).Hash);
         }
         return _outcome;
     }

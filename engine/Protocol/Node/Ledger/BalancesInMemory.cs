@@ -22,7 +22,7 @@ internal sealed class BalancesInMemory(NodeId self, AccountBook accounts, IState
     public ulong Hash => accounts.Hash;
 
     /// <inheritdoc/>
-    public bool CanCaptureWhileApplying => store.Whole is not null;
+    public bool CanCaptureWhileApplying => store.Whole is not null || store.Records is not null;
 
     /// <inheritdoc/>
     public bool Fetch(ReadOnlySpan<BacklogEntry> entries, LookupGroup group) => true;
@@ -69,12 +69,14 @@ internal sealed class BalancesInMemory(NodeId self, AccountBook accounts, IState
     {
     }
 
-    /// <summary>With whole checkpoints, sends the last one instead of a copy of the current state. The log still has all entries after
-    /// it.</summary>
+    /// <summary>With whole checkpoints or records, sends the last checkpoint instead of a copy of the current state. The log still has
+    /// all entries after it.</summary>
     public void Capture(LedgerState state, NodeId taker)
     {
         if (store.Whole is { } whole)
-            whole.TakeImage(ledger, image => new StateCaptured(image?.State ?? LedgerState.Empty, taker) { Image = image });
+            whole.TakeImage(ledger, image => StateCaptured.Of(image, taker));
+        else if (store.Records is { } records)
+            records.TakeImage(ledger, image => StateCaptured.Of(image, taker));
         else
             ledger.Tell(new StateCaptured(state, taker) { Content = LedgerStateCodec.Write(state, accounts) });
     }

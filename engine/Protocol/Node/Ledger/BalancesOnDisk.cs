@@ -95,8 +95,7 @@ internal sealed class BalancesOnDisk(NodeSettings settings, IBalanceStore store,
     public void OnCheckpointDurable(BalanceChanges changes) => _durable.Enqueue(changes);
 
     /// <summary>Returns the last written state instead of the current one. The log still has all entries after it.</summary>
-    public void Capture(LedgerState state, NodeId taker) =>
-        store.TakeImage(ledger, image => new StateCaptured(image?.State ?? LedgerState.Empty, taker) { Image = image });
+    public void Capture(LedgerState state, NodeId taker) => store.TakeImage(ledger, image => StateCaptured.Of(image, taker));
 
     private void Settle()
     {

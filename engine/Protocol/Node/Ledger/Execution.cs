@@ -54,6 +54,9 @@ internal sealed class Execution(BatchBody body, int size, BatchHeads? heads = nu
     /// <summary>With the user's own application, the <see cref="ExecutionLane.Effect"/> of each of them; otherwise empty.</summary>
     public ulong[] Effects { get; set; } = [];
 
+    /// <summary>The same for the <see cref="ExecutionLane.ResultCode"/>.</summary>
+    public ushort[] ResultCodes { get; set; } = [];
+
     /// <summary>The result of each transaction in <see cref="Body"/>; empty unless this node has admitted them.</summary>
     public TransferResult[] Results { get; set; } = [];
 
@@ -71,12 +74,12 @@ internal sealed class Execution(BatchBody body, int size, BatchHeads? heads = nu
         return new CallPlace(Index.Value, _positions?[position] ?? position);
     }
 
-    /// <summary>Takes what the executor found for the transaction at a position in <see cref="Content"/>.</summary>
-    public void Note(int position, TransferOutcome outcome, ulong effect)
+    /// <summary>Takes what a lane found for the transaction at a position in <see cref="Content"/>.</summary>
+    public void Note(int position, TransferOutcome outcome, ExecutionLane lane)
     {
         Outcomes[position] = outcome;
         if (Effects.Length > 0)
-            Effects[position] = effect;
+            (Effects[position], ResultCodes[position]) = (lane.Effect, lane.ResultCode);
     }
 
     /// <summary>Finds the deployments among the transactions that are not left out.</summary>

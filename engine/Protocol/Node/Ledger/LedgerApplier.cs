@@ -3,6 +3,7 @@ using Aurigraph.Node.Calls;
 using Aurigraph.Node.Events;
 using Aurigraph.Node.Operations;
 using Aurigraph.Node.Ports;
+using Aurigraph.Node.Records;
 using Aurigraph.Node.Transactions;
 using Aurigraph.Node.Wire;
 using Aurigraph.Ordering.Batches;
@@ -19,14 +20,15 @@ internal sealed class LedgerApplier(NodeSettings settings, NodePorts ports, IAct
     private readonly LedgerCheckpoints _checkpoints = new(settings, ports, owner);
     private readonly Queue<LedgerReport> _reports = new();
 
-    // Reads wait for their index; captures and accounts wait until the balances match the book.
+    // Reads wait for their index; captures and queries wait until the balances match the book.
     private readonly List<ReadValue> _reads = [];
     private readonly List<NodeId> _captureRequests = [];
-    private readonly Queue<ReadAccount> _accountReads = new();
+    private readonly StateQueries _queries = new();
 
-    // A snapshot replaces both. The balances are null if the node keeps no accounts.
+    // A snapshot replaces all three. The balances are null if the node keeps no accounts, and the records if it keeps none.
     private LedgerBook _book = LedgerBook.Of(settings, ports.State.Recover() ?? LedgerState.Empty);
     private ILedgerBalances? _balances;
+    private LedgerRecords? _records;
 
     // Only on a node that admits transactions. A snapshot replaces it, because an overtaken job may still use it.
     private OutcomeFinder? _outcomes;
@@ -56,17 +58,26 @@ internal sealed class LedgerApplier(NodeSettings settings, NodePorts ports, IAct
     /// <summary>Committed entries after the book's last one. An entry stays first until it is applied.</summary>
     private LedgerBacklog Backlog => field ??= new LedgerBacklog(LookUp, settings.Slowdown)
     {
-        GroupTransactionsMax = settings.Constants.Of(NodeConstant.LookupGroupTransactions, CommittedStream.GroupTransactionsMax),
+        GroupTransactionsMax = Math.Min(
+            settings.Constants.Of(NodeConstant.LookupGroupTransactions, CommittedStream.GroupTransactionsMax), settings.Records.BatchCallsMax),
     };
+
+    /// <summary>The hash of all balances and records; null if the node keeps no accounts.</summary>
+    private ulong? ValuesHash => _balances?.Hash + (_records?.Totals.Hash ?? 0);
 
     /// <summary>Opens the balances, if the node keeps any. Call it before anything else.</summary>
     public void Start()
     {
         if (settings.KeepsAccounts)
             _balances = OpenBalances();
+        if (ports.State.Records is not null)
+            _records = OpenRecords(ports.State.Recover() ?? LedgerState.Empty);
         _outcomes = NewOutcomes();
-        Witness(_balances);
+        Witness(ValuesHash);
     }
+
+    private LedgerRecords? OpenRecords(LedgerState state) =>
+        ports.State.Records is { } store ? new LedgerRecords(settings, store, state.Records, owner) : null;
 
     private OutcomeFinder? NewOutcomes() => settings is { IsOrigin: true, KeepsAccounts: true }
         ? new OutcomeFinder(settings.Self, settings.Accounts!, settings.KeptOutcomes, settings.Constants) : null;
@@ -148,15 +159,25 @@ internal sealed class LedgerApplier(NodeSettings settings, NodePorts ports, IAct
                     OnFetched(fetched.Body);
                 return true;
             case ReadAccount request:
-                _accountReads.Enqueue(request);
-                ReadAccounts();
+                _queries.Add(request);
+                AnswerQueries();
+                return true;
+            case ReadRecord request:
+                _queries.Add(request);
+                AnswerQueries();
+                return true;
+            case RecordFetched read:
+                if (read.Source == _records)
+                    read.Request.AnswerWith(read.Values[0], read.Applied);
+                else
+                    read.Request.Answer(null);
                 return true;
             case AccountFetched read:
                 bool isCurrent = read.Source == _balances && !_restoring;
                 read.Request.Answer(isCurrent ? read.Readings() : null);
                 return true;
             case LookupGroup group:
-                group.IsDone = true;
+                group.IsDone = --group.Awaited == 0;
                 Work();
                 return true;
             case SnapshotDurable kept:
@@ -186,19 +207,16 @@ internal sealed class LedgerApplier(NodeSettings settings, NodePorts ports, IAct
             CompleteExecution(applied.Index, execution);
         Finish(Backlog.Dequeue());
         SendState();
-        ReadAccounts();
+        AnswerQueries();
         Work();
     }
 
-    private void ReadAccounts()
+    private void AnswerQueries()
     {
-        while (!_computing && _accountReads.TryDequeue(out ReadAccount? request))
-        {
-            if (_restoring || _balances is null)
-                request.Answer(null);
-            else
-                _balances.Read(request, _book.Applied);
-        }
+        if (_restoring)
+            _queries.Refuse();
+        else if (!_computing)
+            _queries.Answer(_balances, _records, _book.Applied);
     }
 
     private void CompleteExecution(LogIndex index, Execution execution)
@@ -237,8 +255,13 @@ internal sealed class LedgerApplier(NodeSettings settings, NodePorts ports, IAct
         }
     }
 
-    private bool LookUp(ReadOnlySpan<BacklogEntry> entries, LookupGroup group) =>
-        _balances?.Fetch(entries, group) ?? ports.State.LookUp(group.Transactions, entries.Length, owner, group);
+    private bool LookUp(ReadOnlySpan<BacklogEntry> entries, LookupGroup group)
+    {
+        bool hasAccounts = _balances?.Fetch(entries, group) ?? ports.State.LookUp(group.Transactions, entries.Length, owner, group);
+        bool hasRecords = _records?.Fetch(entries, group) ?? true;
+        group.Awaited = (hasAccounts ? 0 : 1) + (hasRecords ? 0 : 1);
+        return group.Awaited == 0;
+    }
 
     /// <summary>Applies the next batches in this handler while their work together is short, and reports them as one list. The batch
     /// after them becomes a job, so other messages get their turn.</summary>
@@ -318,11 +341,12 @@ internal sealed class LedgerApplier(NodeSettings settings, NodePorts ports, IAct
     {
         if (!body.IsMaterialised && _balances is null)
             return null;
+        _records?.BeginBatch();
         int size = (int)settings.Origin.TransactionBytes;
         var execution = new Execution(body, size, _heads.Read(body.Payload.Content.Span, size))
         {
             Index = index,
-            Executor = HasCalls(body, _heads.HasMarks) ? _executor ??= new CallExecutor(settings, ports.Compute, ports.Calls) : null,
+            Executor = HasCalls(body, _heads.HasMarks) ? _executor ??= new(settings, ports.Compute, ports.Calls, _records) : null,
         };
         // Ordered nonces take the place of the book's memory of recent transfers.
         if (settings.Accounts is not { HasNonces: true })
@@ -395,10 +419,11 @@ internal sealed class LedgerApplier(NodeSettings settings, NodePorts ports, IAct
     {
         bool applied = _book.Apply(entry, out StoreResult? result);
         _balances?.CompleteEntry(entry.Index);
-        if (_balances is not null && applied)
-            ports.Probe.On(new BalancesChanged(settings.Self, entry.Index, _balances.Hash));
+        _checkpoints.OnRecordsChanged(_records?.CompleteEntry(entry.Index) ?? 0);
+        if (applied && ValuesHash is { } hash)
+            ports.Probe.On(new BalancesChanged(settings.Self, entry.Index, hash));
         ports.Probe.On(new Applied(settings.Self, entry.Index, (entry.Payload as BatchPayload)?.Reference, !applied, _book.Hash));
-        Witness(_balances);
+        Witness(ValuesHash);
         if (applied)
             _checkpoints.OnChanged(StateBytesOf(entry));
         if (entry.Payload is ConfigurationChange)
@@ -407,8 +432,8 @@ internal sealed class LedgerApplier(NodeSettings settings, NodePorts ports, IAct
     }
 
     /// <summary>Tells the witness which point the ledger has reached.</summary>
-    /// <param name="balances">The balances at the book's index; null if there are none yet.</param>
-    private void Witness(ILedgerBalances? balances) => ports.Witness?.OnReached(_book.Point(balances?.Hash), _book.CoversContent);
+    /// <param name="valuesHash">The hash of the balances and records at the book's index; null if there are none yet.</param>
+    private void Witness(ulong? valuesHash) => ports.Witness?.OnReached(_book.Point(valuesHash), _book.CoversContent);
 
     private void CheckpointIfDue()
     {
@@ -437,7 +462,7 @@ internal sealed class LedgerApplier(NodeSettings settings, NodePorts ports, IAct
     {
         // While a batch is being applied, the balances may be ahead of the book.
         if (_balances is null || _applying == LogIndex.Zero)
-            _checkpoints.Begin(_book, _balances);
+            _checkpoints.Begin(_book, _balances, _records);
     }
 
     /// <summary>Replaces the state with a snapshot, and drops waiting entries that the snapshot includes.</summary>
@@ -447,13 +472,15 @@ internal sealed class LedgerApplier(NodeSettings settings, NodePorts ports, IAct
         _book = LedgerBook.Of(settings, restore.State);
         ports.Probe.On(new SnapshotRestored(settings.Self, restore.State));
         ports.Witness?.OnReplaced();
-        Witness(balances: null);
+        Witness(valuesHash: null);
         _applying = LogIndex.Zero;
         Backlog.ForgetLookups();
         _computing = false;
         (_outcomes, _executor, _heads) = (NewOutcomes(), null, new BatchHeads());
-        while (_accountReads.TryDequeue(out ReadAccount? request))
-            request.Answer(null);
+        _queries.Refuse();
+        // The records on disk belong to the old state, too.
+        _records = OpenRecords(restore.State);
+        _restoring = _records is not null;
         List<LogEntry> dropped = [];
         while (Backlog.TryPeek(out BacklogEntry next) && next.Entry.Index <= restore.State.Applied)
             dropped.Add(Backlog.Dequeue().Entry);

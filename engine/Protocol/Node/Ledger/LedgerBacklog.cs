@@ -111,6 +111,9 @@ internal sealed class LookupGroup(LogIndex last, long transactions)
     /// <summary>Their transactions; an operation counts as one.</summary>
     public long Transactions { get; } = transactions;
 
-    /// <summary>Whether the accounts are at hand.</summary>
+    /// <summary>How many stores have yet to answer: the one of the accounts, the one of the records, or both.</summary>
+    public int Awaited { get; set; }
+
+    /// <summary>Whether the accounts and records are at hand.</summary>
     public bool IsDone { get; set; }
 }

@@ -34,6 +34,9 @@ internal sealed record StateCaptured(LedgerState State, NodeId For) : LedgerRepo
 
     /// <summary>State and balances on disk; the receiver must dispose of it. Null if balances are not on disk.</summary>
     public IStateImage? Image { get; init; }
+
+    /// <summary>The answer with an image; with the empty state if the store had none.</summary>
+    public static StateCaptured Of(IStateImage? image, NodeId taker) => new(image?.State ?? LedgerState.Empty, taker) { Image = image };
 }
 
 /// <summary>A snapshot has replaced the state and is durable.</summary>

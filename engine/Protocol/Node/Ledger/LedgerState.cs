@@ -1,4 +1,5 @@
 using Aurigraph.Node.Operations;
+using Aurigraph.Node.Records;
 using Aurigraph.Node.Transactions;
 using Aurigraph.Ordering.Batches;
 using Aurigraph.Units;
@@ -28,6 +29,9 @@ public sealed record LedgerState(LogIndex Applied, ulong Hash, IReadOnlyList<Ori
 
     /// <summary>The deployed code. <see cref="Hash"/> covers it through the digests of its batches.</summary>
     public ContractStore Contracts { get; init; } = ContractStore.Empty;
+
+    /// <summary>The totals of the records that are stored with this state; none on a node that does not execute transactions.</summary>
+    public RecordTotals Records { get; init; }
 
     /// <summary>The last applied batch of each origin, by ID.</summary>
     internal IEnumerable<BatchId> LastBatches => Marks.Select(m => new BatchId(m.Origin, m.Incarnation, m.Sequence));

@@ -3,6 +3,7 @@ using System.Buffers.Binary;
 using System.Runtime.InteropServices;
 using System.Text;
 using Aurigraph.Node.Operations;
+using Aurigraph.Node.Records;
 using Aurigraph.Node.Transactions;
 using Aurigraph.Units;
 
@@ -12,7 +13,11 @@ namespace Aurigraph.Node.Ledger;
 /// version.</summary>
 public static class LedgerStateCodec
 {
-    private const byte Version = 3;
+    /// <summary>It begins with the totals of the records, so that the receiver of a snapshot knows at once where they start.</summary>
+    private const byte Version = 4;
+
+    /// <summary>The version without records. A state that has none is still written in it, so that earlier releases read it.</summary>
+    private const byte VersionWithoutRecords = 3;
 
     /// <summary>The version without contracts. A state that has none is still written in it, so that earlier releases read it.</summary>
     private const byte VersionWithoutContracts = 2;
@@ -45,6 +50,14 @@ public static class LedgerStateCodec
     /// <exception cref="FormatException">The bytes are not a state, or have an unsupported version.</exception>
     public static LedgerState Read(ReadOnlySpan<byte> bytes) => Read(bytes, out _);
 
+    /// <summary>Decodes the totals of the records from the first bytes of a state.</summary>
+    /// <exception cref="FormatException">There are too few bytes.</exception>
+    internal static RecordTotals RecordsIn(ReadOnlySpan<byte> start)
+    {
+        var reader = new Reader(start);
+        return Records(ref reader, reader.Byte());
+    }
+
     /// <summary>Decodes a state and all balances.</summary>
     /// <exception cref="FormatException">The bytes are not a state followed by the balances of all accounts.</exception>
     internal static (LedgerState State, AccountBook Accounts) Read(ReadOnlySpan<byte> bytes, AccountSettings settings)
@@ -70,6 +83,7 @@ public static class LedgerStateCodec
         byte version = reader.Byte();
         if (version is < FirstVersion or > Version)
             throw new FormatException($"A state of version {version} was found; this program reads versions {FirstVersion} to {Version}.");
+        RecordTotals records = Records(ref reader, version);
         var applied = new LogIndex(reader.Long());
         var term = new Term(reader.Long());
         ulong hash = (ulong)reader.Long();
@@ -88,12 +102,20 @@ public static class LedgerStateCodec
             Store = store,
             Recent = recent,
             Contracts = contracts,
+            Records = records,
         };
     }
 
     private static void Write(Writer writer, LedgerState state)
     {
-        writer.Byte(state.Contracts.Count == 0 ? VersionWithoutContracts : Version);
+        byte version = state.Records.Count > 0 ? Version : state.Contracts.Count > 0 ? VersionWithoutRecords : VersionWithoutContracts;
+        writer.Byte(version);
+        if (version == Version)
+        {
+            writer.Long(state.Records.Count);
+            writer.Long(state.Records.Bytes);
+            writer.Long((long)state.Records.Hash);
+        }
         writer.Long(state.Applied.Value);
         writer.Long(state.Term.Value);
         writer.Long((long)state.Hash);
@@ -131,7 +153,7 @@ public static class LedgerStateCodec
             writer.Long(transfer.Amount);
             writer.Long((long)transfer.Nonce);
         }
-        if (state.Contracts.Count == 0)
+        if (version == VersionWithoutContracts)
             return;
         writer.Int(state.Contracts.Count);
         foreach (byte[] code in state.Contracts.Codes)
@@ -140,6 +162,9 @@ public static class LedgerStateCodec
             writer.Bytes(code);
         }
     }
+
+    private static RecordTotals Records(ref Reader reader, byte version) =>
+        version == Version ? new RecordTotals(reader.Long(), reader.Long(), (ulong)reader.Long()) : default;
 
     private static ContractStore Contracts(ref Reader reader)
     {

@@ -20,6 +20,7 @@ internal sealed class OutcomeFinder(NodeId self, AccountSettings accounts, int k
         bool isOwn = execution.Body.Reference.Id.Origin == self;
         TransferResult[] results = isOwn ? new TransferResult[execution.Count] : [];
         ReadOnlySpan<Transfer> transfers = execution.Heads.All;
+        ReadOnlySpan<ushort> codes = execution.ResultCodes;
         (int skipped, int failed) = (0, 0);
         for (int i = 0; i < transfers.Length; i++)
         {
@@ -34,7 +35,7 @@ internal sealed class OutcomeFinder(NodeId self, AccountSettings accounts, int k
                 : TakesNext(execution.Failed, ref failed, i - skipped) ? WhyFailed(transfer, accounts) : TransferOutcome.Applied;
             _executed.Add(transfer, outcome);
             if (isOwn)
-                results[i] = new TransferResult(outcome);
+                results[i] = new TransferResult(outcome) { Code = codes.IsEmpty ? default : codes[i - skipped] };
         }
         return results;
     }

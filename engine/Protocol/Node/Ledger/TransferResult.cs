@@ -5,6 +5,9 @@ namespace Aurigraph.Node.Ledger;
 /// <param name="Earlier">For one that was skipped: what came before it.</param>
 public readonly record struct TransferResult(TransferOutcome Outcome, EarlierTransfer Earlier = EarlierTransfer.Unknown)
 {
+    /// <summary>The result code that the application gave an applied or declined call; 0 for none.</summary>
+    public ushort Code { get; init; }
+
     /// <summary>Whether the ledger left it out because of an earlier transaction.</summary>
     public bool IsSkipped => Outcome is TransferOutcome.Repeated or TransferOutcome.NonceUsed or TransferOutcome.NonceTooOld;
 }

@@ -4,8 +4,8 @@ using Aurigraph.Node.Ledger;
 namespace Aurigraph.Node.Ports;
 
 /// <summary>The state at one moment, which can be read in parts while the current state changes; the content of a snapshot. Its bytes are
-/// the state followed by the balances of all accounts in order, the same as <see cref="LedgerStateCodec"/> writes for balances in memory.
-/// Old data cannot be reclaimed until the image is disposed.</summary>
+/// the state followed by the balances of all accounts in order, the same as <see cref="LedgerStateCodec"/> writes for balances in memory,
+/// and then by all records. Old data cannot be reclaimed until the image is disposed.</summary>
 public interface IStateImage : IDisposable
 {
     /// <summary>The state, without the balances.</summary>

@@ -20,6 +20,9 @@ public interface IStateStore
     /// <summary>Whole checkpoints of accounts in memory. Null if checkpoints hold only changes, or if the run keeps no accounts.</summary>
     IWholeCheckpoints? Whole => null;
 
+    /// <summary>The records of the ledger; null if its application has none.</summary>
+    IRecordStore? Records => null;
+
     /// <summary>Where the accounts of an incoming snapshot go; null if they stay in memory until it is complete.</summary>
     IAccountStaging? Staging => (IAccountStaging?)Balances ?? Whole;
 

@@ -1,21 +1,26 @@
 using Aurigraph.Node.Ledger;
 using Aurigraph.Node.Ports;
+using Aurigraph.Node.Records;
 using Aurigraph.Node.Wire;
 using Aurigraph.Units;
 
 namespace Aurigraph.Node.Snapshots;
 
 /// <summary>Assembles a snapshot from its chunks. Chunks must arrive in order; a newer snapshot replaces an unfinished one. The content is
-/// kept in memory, except for accounts that are staged on disk: these go to their store chunk by chunk.</summary>
+/// kept in memory, except for records and for accounts that are staged on disk: these go to their store chunk by chunk.</summary>
 /// <param name="accounts">The accounts of this node; null when it keeps none.</param>
 /// <param name="staging">Takes the accounts to disk; null to keep them in memory.</param>
-internal sealed class IncomingSnapshot(AccountSettings? accounts, IAccountStaging? staging)
+/// <param name="records">Takes the records to disk; null to drop them.</param>
+internal sealed class IncomingSnapshot(AccountSettings? accounts, IAccountStaging? staging, IRecordStore? records = null)
 {
     private const long MaxBytes = 1L << 30;
 
     private SnapshotMark? _mark;
     private long _received;
     private long _total;
+
+    // The records come last. The first chunk says how many bytes they take.
+    private long _recordsAt;
 
     [KeptAtRest(0)]
     private byte[] _content = [];
@@ -28,18 +33,14 @@ internal sealed class IncomingSnapshot(AccountSettings? accounts, IAccountStagin
 
     /// <summary>Takes in a chunk. The snapshot is complete when <see cref="SnapshotProgress.Received"/> reaches its total size.</summary>
     /// <returns>How much has been received.</returns>
+    /// <exception cref="FormatException">The first chunk ends within the totals of the records.</exception>
     public SnapshotProgress Take(SnapshotChunk chunk)
     {
-        // Refuse a snapshot that is too large for memory or has an impossible size.
-        if (!chunk.Content.IsEmpty && HeldOf(chunk.Total) is <= 0 or > MaxBytes)
-            return new SnapshotProgress(chunk.Mark.Index, chunk.Mark.Term, 0);
         bool isSame = _mark is not null && _mark.Index == chunk.Mark.Index && _mark.Term == chunk.Mark.Term;
         if (!isSame && (_mark is null || chunk.Mark.Index >= _mark.Index || chunk.Offset == 0))
         {
-            _mark = chunk.Mark;
-            _received = 0;
-            _total = chunk.Total;
-            _content = chunk.Content.IsEmpty ? [] : new byte[HeldOf(chunk.Total)];
+            Clear();
+            (_mark, _total) = (chunk.Mark, chunk.Total);
             isSame = true;
         }
 
@@ -61,7 +62,7 @@ internal sealed class IncomingSnapshot(AccountSettings? accounts, IAccountStagin
         else
             restore = Restored(LedgerStateCodec.Read(_content, accounts), last.Total);
         Clear();
-        return restore;
+        return records is null ? restore with { State = restore.State with { Records = default } } : restore;
     }
 
     /// <summary>Discards what has arrived.</summary>
@@ -75,8 +76,18 @@ internal sealed class IncomingSnapshot(AccountSettings? accounts, IAccountStagin
     private static RestoreState Restored((LedgerState State, AccountBook Accounts) read, long bytes) =>
         new(read.State, bytes) { Accounts = read.Accounts };
 
-    /// <summary>Bytes of a snapshot that are kept in memory: all of them, or those before the balances.</summary>
-    private long HeldOf(long total) => accounts is not null && staging is not null ? total - (accounts.Words * sizeof(long)) : total;
+    /// <summary>Makes room for what is kept in memory: all bytes before the records, or those before the balances. Returns false if the
+    /// snapshot is too large for memory or has an impossible size.</summary>
+    private bool TryBegin(ReadOnlySpan<byte> first)
+    {
+        RecordTotals totals = LedgerStateCodec.RecordsIn(first);
+        _recordsAt = _total - totals.SnapshotBytes;
+        long held = accounts is not null && staging is not null ? _recordsAt - (accounts.Words * sizeof(long)) : _recordsAt;
+        if (held is <= 0 or > MaxBytes || _recordsAt > _total)
+            return false;
+        _content = new byte[held];
+        return true;
+    }
 
     /// <summary>Stores the new bytes of a chunk. Returns false if the chunk does not fit the snapshot.</summary>
     private bool Store(SnapshotChunk chunk)
@@ -85,11 +96,16 @@ internal sealed class IncomingSnapshot(AccountSettings? accounts, IAccountStagin
             return _content.Length == 0;
         if (chunk.Offset < 0 || chunk.Total != _total || chunk.Offset + chunk.Content.Length > _total)
             return false;
+        if (_received == 0 && !TryBegin(chunk.Content.Span))
+            return false;
         ReadOnlyMemory<byte> fresh = chunk.Content[(int)Math.Min(chunk.Content.Length, _received - chunk.Offset)..];
         int held = (int)Math.Clamp(_content.Length - _received, 0, fresh.Length);
         fresh.Span[..held].CopyTo(_content.AsSpan((int)Math.Min(_received, _content.Length)));
-        if (held < fresh.Length)
-            staging!.Stage(_received + held - _content.Length, fresh[held..]);
+        int beforeRecords = (int)Math.Clamp(_recordsAt - _received, 0, fresh.Length);
+        if (held < beforeRecords)
+            staging!.Stage(_received + held - _content.Length, fresh[held..beforeRecords]);
+        if (beforeRecords < fresh.Length)
+            records?.Stage(_received + beforeRecords - _recordsAt, fresh[beforeRecords..]);
         return true;
     }
 }

@@ -45,11 +45,12 @@ internal sealed class StateTransfer
         };
         _catchUps = new CatchUpClaims(settings.Constants.Of(NodeConstant.CatchUpPatienceMs, LogClaim.Patience) * settings.Slowdown);
         _pauses = new SnapshotPauses(settings.Slowdown);
-        _incoming = new SnapshotReceiver(new IncomingSnapshot(settings.Accounts, ports.State.Staging), ports.State, link, _self)
+        var snapshot = new IncomingSnapshot(settings.Accounts, ports.State.Staging, ports.State.Records);
+        _incoming = new SnapshotReceiver(snapshot, ports.State, link, _self)
         {
             PartBytesMax = settings.SnapshotPartBytes,
         };
-        _sharers = settings.KeepsAccounts && ports.State.Staging is null ? [] : null;
+        _sharers = settings.KeepsAccounts && ports.State is { Staging: null, Records: null } ? [] : null;
         _scheduler = context.System.Scheduler;
     }
 

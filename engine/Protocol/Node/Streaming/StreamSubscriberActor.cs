@@ -45,7 +45,7 @@ internal sealed class StreamSubscriberActor : UntypedActor
         _ledger = new LedgerApplier(settings, ports, Self);
         _relay = settings.Children.Count > 0 ? new StreamRelay(settings, ports, link, _applied) : null;
         _snapshot = new SnapshotReceiver(
-            new IncomingSnapshot(settings.Accounts, settings.KeepsAccounts ? ports.State.Staging : new NoAccounts()),
+            new IncomingSnapshot(settings.Accounts, settings.KeepsAccounts ? ports.State.Staging : new NoAccounts(), ports.State.Records),
             settings.Executes ? ports.State : null, link, Self)
         {
             PartBytesMax = settings.SnapshotPartBytes,

@@ -19,14 +19,20 @@ public static class Call
     /// <summary>The bytes 43 41 4C 82: "CAL", then the sign bit and the version of this encoding.</summary>
     private const int Mark = unchecked((int)0x82_4C_41_43);
 
+    /// <summary>Turns the last byte of the mark into 83, for a call that has <see cref="CallKeys"/> between accounts and data.</summary>
+    private const int WithKeys = 1 << 24;
+
     private const int LengthMask = 0xFF_FFFF;
     private const int LengthAt = 8, KindAt = 11, MarkAt = 12, WritesAt = 32, ReadsAt = 34, DataLengthAt = 36;
 
     /// <summary>Whether a transaction of at least <see cref="Transfer.MinSize"/> bytes has the mark of a call.</summary>
-    public static bool IsMarked(ReadOnlySpan<byte> transaction) => BinaryPrimitives.ReadInt32LittleEndian(transaction[MarkAt..]) == Mark;
+    public static bool IsMarked(ReadOnlySpan<byte> transaction) => (MarkOf(transaction) & ~WithKeys) == Mark;
+
+    /// <summary>Whether such a transaction has the mark of a call that names keys.</summary>
+    public static bool HasKeys(ReadOnlySpan<byte> transaction) => MarkOf(transaction) == (Mark | WithKeys);
 
     /// <summary>Whether the start of a transaction has the mark of a call.</summary>
-    public static bool IsMarked(in Transfer head) => head.To >> 32 == Mark;
+    public static bool IsMarked(in Transfer head) => ((head.To >> 32) & ~WithKeys) == Mark;
 
     /// <summary>The kind of a call.</summary>
     public static byte KindOf(ReadOnlySpan<byte> call) => call[KindAt];
@@ -69,12 +75,14 @@ public static class Call
         call.Writes.CopyTo(accounts);
         call.Reads.CopyTo(accounts[call.Writes.Length..]);
         call.Data.CopyTo(bytes[(CallLimits.SizeOf(call) - call.Data.Length)..]);
-        long marked = ((long)Mark << 32) + ((long)call.Kind << 24) + bytes.Length;
+        if (call.KeyCount > 0)
+            CallKeys.Write(bytes[CallLimits.SizeOf(call.Writes.Length + call.Reads.Length, dataBytes: 0)..], call);
+        long marked = ((long)(call.KeyCount > 0 ? Mark | WithKeys : Mark) << 32) + ((long)call.Kind << 24) + bytes.Length;
         new Transfer(call.Signer, marked, DigestOf(bytes, call), nonce).Write(bytes[..Transfer.MinSize]);
     }
 
-    /// <summary>Reads one whole transaction. Returns false if it is no call, its lengths do not fit, or an account does not
-    /// exist.</summary>
+    /// <summary>Reads one whole transaction. Returns false if it is no call, its lengths do not fit, an account does not exist, or
+    /// a key is not UTF-8.</summary>
     /// <param name="bytes">The transaction, to which the result refers.</param>
     /// <param name="accounts">The number of accounts.</param>
     /// <param name="call">Its content.</param>
@@ -96,12 +104,17 @@ public static class Call
             if (account < 0 || account >= accounts)
                 return false;
         }
+        (string[] writeKeys, string[] readKeys) = ([], []);
+        if (HasKeys(bytes) && (!CallKeys.TryRead(bytes, ref dataAt, out writeKeys, out readKeys) || dataAt + dataLength > bytes.Length))
+            return false;
         call = new Transaction
         {
             Kind = KindOf(bytes),
             Signer = (int)signer,
             Writes = named[..writes],
             Reads = named[writes..],
+            WriteKeys = writeKeys,
+            ReadKeys = readKeys,
             Data = bytes.Slice(dataAt, (int)dataLength),
         };
         return true;
@@ -109,6 +122,8 @@ public static class Call
 
     /// <summary>Whether a transaction has the right digest for the call that was read from it.</summary>
     public static bool HasItsDigest(ReadOnlySpan<byte> bytes, in Transaction call) => Transfer.Read(bytes).Amount == DigestOf(bytes, call);
+
+    private static int MarkOf(ReadOnlySpan<byte> transaction) => BinaryPrimitives.ReadInt32LittleEndian(transaction[MarkAt..]);
 
     private static long DigestOf(ReadOnlySpan<byte> bytes, in Transaction call) =>
         (long)BatchDigest.Of(bytes[WritesAt..CallLimits.SizeOf(call)]).A;

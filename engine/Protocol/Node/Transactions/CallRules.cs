@@ -1,5 +1,6 @@
 using Aurigraph.Applications;
 using Aurigraph.Applications.Mixes;
+using Aurigraph.Applications.Records;
 
 namespace Aurigraph.Node.Transactions;
 
@@ -22,6 +23,9 @@ public sealed record CallRules(long Accounts, int SignatureBytes, int BytesMax)
     /// <summary>The user's own application, which knows no plain transfers; null for the built-in one.</summary>
     public IApplication? Application { get; init; }
 
+    /// <summary>The limits of its records. A node without records takes no call that names keys.</summary>
+    public RecordLimits Records { get; init; }
+
     /// <summary>The most bytes of code that a call can deploy; may be 0.</summary>
     public int CodeBytesMax => Math.Clamp(BytesMax - SignatureBytes - CallLimits.HeadBytes, 0, ContractDeployment.CodeBytesMax);
 
@@ -33,8 +37,11 @@ public sealed record CallRules(long Accounts, int SignatureBytes, int BytesMax)
         const string Layout = "a call as docs/reference/api.md describes it";
         if (transaction.Length > BytesMax)
             return ($"the call has {transaction.Length} bytes", $"at most {BytesMax}; see `batching.maxBytes`");
+        if (Call.HasKeys(transaction) && !Records.HasRecords)
+            return ("the call names keys, but this network keeps no records", "a call without keys");
         if (!Call.TryRead(transaction, Accounts, out Transaction call) || CallLimits.SizeOf(call) + SignatureBytes > transaction.Length)
-            return ("a length or an account of the call is out of range", $"{Layout}, with accounts from 0 to {Accounts - 1}");
+            return ($"a length or an account of the call is out of range{(Call.HasKeys(transaction) ? ", or a key is not UTF-8" : "")}",
+                $"{Layout}, with accounts from 0 to {Accounts - 1}");
         if (checksDigest && !Call.HasItsDigest(transaction, call))
             return ("the digest of the call is wrong", Layout);
         if (call.Kind == Call.DeploymentKind)

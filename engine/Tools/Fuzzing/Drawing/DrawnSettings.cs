@@ -54,13 +54,15 @@ internal sealed class DrawnSettings(Swarm swarm, Outline outline)
         swarm.Always("simulation.founding", outline.Has(Feature.Founding));
         DrawnConstants.Draw(swarm, outline);
         if (outline.Has(Feature.OlderVersion))
-            swarm.Always("live.protocolVersion", ProtocolVersions.Oldest, ProtocolVersions.WithNotices, ProtocolVersions.Newest - 1);
+            swarm.Always("live.protocolVersion", OlderVersions);
         if (outline.Has(Feature.Retention))
             swarm.Always("storage.retention", "200ms", "1s", "30d");
         // A crash can meet a start only if that takes time.
         if (outline.NeedsSyncs && swarm.Chance("slow start", 0.5))
             swarm.Always("runtime.startup", "3ms", "10ms");
     }
+
+    private static int[] OlderVersions => [.. Enumerable.Range(ProtocolVersions.Oldest, ProtocolVersions.Newest - ProtocolVersions.Oldest)];
 
     /// <summary>The size of a segment that the load fills in about so many milliseconds. With a smaller one, each checkpoint would free
     /// several segments. With a larger one, few crashes would meet the start of a segment.</summary>
@@ -200,7 +202,7 @@ internal sealed class DrawnSettings(Swarm swarm, Outline outline)
         else if (isWhole)
             swarm.Always("storage.checkpointInterval", "50ms", "200ms", "200ms", "1s", "5s", "30s");
         swarm.Always("storage.nonces", AreNoncesOrdered ? "ordered" : "any");
-        swarm.Sometimes("storage.engine", "leveldb", isWhole ? "rocksdb" : "memory");
+        swarm.Sometimes("storage.engine", "leveldb", isWhole || outline.NeedsDatabase ? "rocksdb" : "memory");
         swarm.Always("storage.cache", "1MB", "32MB", "64MB", outline.IsLive ? "200MB" : "2GB");
         swarm.Always("storage.writeBuffer", "256KB", "16MB", "32MB", outline.IsLive ? "64MB" : "4096MB");
         swarm.Sometimes("storage.writeBuffers", 1, 4);

@@ -97,6 +97,9 @@ internal enum Feature
     /// <summary>Nodes run an application in place of the built-in payments, with an earlier version and skipped calls.</summary>
     OwnApplication,
 
+    /// <summary>That application sets up a state and keeps records, in place of having an earlier version.</summary>
+    Records,
+
     /// <summary>Clients use the key-value store.</summary>
     Operations,
 

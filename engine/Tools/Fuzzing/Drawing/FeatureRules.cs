@@ -44,7 +44,7 @@ internal static class FeatureRules
         OlderVersion or WholeCheckpoints or ValidatorsAdmit or MemberChanges => 0.2,
         Founding or OrderedNonces or LeaderBodies or Storm or CrowdedBatches or Calls or OwnApplication => 0.3,
         Lag or WrongDates or FullSize or Operations or Repairs => 0.4,
-        Archives or DiskFaults or BalancesOnDisk or ShortLog => 0.55,
+        Archives or DiskFaults or BalancesOnDisk or ShortLog or Records => 0.55,
         Retention or SmallConstants or IrregularTransactions => 0.75,
         FullDetail => 0.88,
         _ => throw new ArgumentOutOfRangeException(nameof(feature), feature, "This feature has no chance yet."),
@@ -55,6 +55,7 @@ internal static class FeatureRules
     {
         Relays or SlimNodesAdmit => [Archives],
         Retention => [FullDetail, Archives],
+        Records => [FullDetail, OwnApplication],
         CutsWhileWriting => [FullDetail, ShortLog],
         Straggler or SmallConstants or IrregularTransactions or Founding or OlderVersion => [FullDetail],
         DiskFaults or Repairs or WrongDates or OwnApplication or Calm or DamagedBodies => [FullDetail],

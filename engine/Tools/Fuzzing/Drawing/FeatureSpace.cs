@@ -25,8 +25,9 @@ public sealed class FeatureSpace
     /// <summary>The features of simulated scenarios.</summary>
     public static FeatureSpace Simulated { get; } = new([], Enum.GetValues<Feature>());
 
-    /// <summary>The features of scenarios that execute a user's application.</summary>
-    public static FeatureSpace OfApplications { get; } = new([Feature.FullDetail, Feature.OwnApplication], Enum.GetValues<Feature>());
+    /// <summary>The features of scenarios that execute a user's application, which decides itself whether it has records.</summary>
+    public static FeatureSpace OfApplications { get; } =
+        new([Feature.FullDetail, Feature.OwnApplication], Enum.GetValues<Feature>().Except([Feature.Records]));
 
     /// <summary>The features that real processes on two cores can run.</summary>
     internal static FeatureSpace Live { get; } = new([Feature.FullSize, Feature.Lag],

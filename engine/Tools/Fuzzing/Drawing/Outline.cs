@@ -18,6 +18,7 @@ internal sealed class Outline
     public Outline(Swarm swarm, FeatureSpace space, ulong seed)
     {
         (_features, IsLive) = (space.Of(seed), space == FeatureSpace.Live);
+        NeedsDatabase = space == FeatureSpace.OfApplications || Has(Feature.Records);
         SubmitTo = Has(Feature.SlimNodesAdmit) ? "slim"
             : !Has(Feature.ValidatorsAdmit) ? "business"
             : IsLive ? "validator" : swarm.Pick("submitTo", "validator", "leader");
@@ -46,6 +47,9 @@ internal sealed class Outline
 
     /// <summary>Whether the scenario has only what live runs support.</summary>
     public bool IsLive { get; }
+
+    /// <summary>Whether its application may have records or a set-up.</summary>
+    public bool NeedsDatabase { get; }
 
     /// <summary>Whether it has <see cref="Feature.FullSize"/>. Otherwise transactions are small, and limits are often tiny.</summary>
     public bool IsFullSize => Has(Feature.FullSize);

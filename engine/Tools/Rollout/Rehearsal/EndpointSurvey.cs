@@ -91,7 +91,7 @@ public sealed class EndpointSurvey(ExperimentDefinition experiment)
             a => a.Status == 200 && (int?)JsonNode.Parse(a.Text)!["protocol"]?["stateVersion"] >= version, cancellation);
         var source = new TransferSource(experiment, keys, Driver);
         if (experiment.Workload.Mix is not null)
-            await UntilVersionAsync(ProtocolVersions.WithCalls);
+            await UntilVersionAsync(experiment.VersionForCalls());
         await SubmitAsync(client, addresses, source.Next(1), "transfer", 202, cancellation);
         int size = (int)experiment.Workload.TransactionSize.Bytes;
         byte[] code = Code[..Math.Min(Code.Length, ContractDeployment.Room(size))].ToArray();

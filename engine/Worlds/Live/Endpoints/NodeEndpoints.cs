@@ -88,6 +88,7 @@ public sealed class NodeEndpoints : IAsyncDisposable
         StateEndpoint.Map(routes, context);
         TransactionEndpoints.Map(routes, context);
         AccountEndpoint.Map(routes, context);
+        RecordEndpoint.Map(routes, context);
         ProtoEndpoint.Map(routes);
         ContractEndpoint.Map(routes, context);
         return routes;

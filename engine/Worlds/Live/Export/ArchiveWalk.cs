@@ -24,6 +24,9 @@ internal sealed class ArchiveWalk(ArchiveReader archive, Dictionary<NodeId, Batc
     /// <summary>The last index that the retention of the archive has deleted; 0 if there is none.</summary>
     public long Expired { get; init; }
 
+    /// <summary>A round also ends at so many transactions, so that their records fit into memory.</summary>
+    public int CallsMax { get; init; } = int.MaxValue;
+
     /// <summary>Whether the last round was full, so that more probably waits.</summary>
     public bool IsBehind { get; private set; }
 
@@ -65,7 +68,7 @@ internal sealed class ArchiveWalk(ArchiveReader archive, Dictionary<NodeId, Batc
                 (transfers, bytes) = (transfers + batch.Count, bytes + body.Length);
             }
             (HasMet, entries) = (true, entries + 1);
-            IsBehind = transfers >= TransfersMax || bytes >= BytesMax || entries >= EntriesMax;
+            IsBehind = transfers >= Math.Min(TransfersMax, CallsMax) || bytes >= BytesMax || entries >= EntriesMax;
             to = to with { Index = entry.Index, Entry = NameOf(entry), StateHash = entry.Link?.After };
         }
         return entries == 0 ? null : new ExportRound(from, to, batches, resumedAt);

@@ -1,5 +1,7 @@
 using System.Globalization;
 using System.Security.Cryptography;
+using Aurigraph.Applications;
+using Aurigraph.Applications.Records;
 using Aurigraph.Experiment;
 using Aurigraph.Live.Services;
 using Aurigraph.Node.Ledger;
@@ -19,6 +21,9 @@ internal sealed class ExportDatabase(NpgsqlConnection connection, Service servic
     private const long LockKey = 0x4175_7269_4578_706f;
 
     private const int IdBytes = 16;
+
+    /// <summary>The tables of the user's own application; null without one. It is set when the tables are prepared.</summary>
+    public ApplicationTables? Application { get; private set; }
 
     /// <summary>Connects. See <see cref="PostgresLogin.OpenAsync"/> for the errors.</summary>
     public static async Task<ExportDatabase> OpenAsync(PostgresSettings settings, string? password, CancellationToken stop) =>
@@ -53,8 +58,8 @@ internal sealed class ExportDatabase(NpgsqlConnection connection, Service servic
     }
 
     /// <summary>Creates the tables for a ledger, unless there are some.</summary>
-    /// <exception cref="ServiceException">The tables have another layout.</exception>
-    public async Task PrepareAsync(LedgerRules rules, CancellationToken stop)
+    /// <exception cref="ServiceException">The tables have another layout, or belong to another application.</exception>
+    public async Task PrepareAsync(LedgerRules rules, IApplication? application, Genesis? genesis, CancellationToken stop)
     {
         // The session of an exporter whose machine has died must not keep the cursor locked for the hours that TCP would wait.
         await RunAsync("SET idle_in_transaction_session_timeout = '60s'; SET tcp_keepalives_idle = 30; SET tcp_keepalives_interval = 10;"
@@ -68,11 +73,15 @@ internal sealed class ExportDatabase(NpgsqlConnection connection, Service servic
                     rules.TransactionBytes, .. ValuesOf(new ExportCursor(rules)),
                 ], stop);
         }
-        await RunAsync("COMMIT", [], stop);
         List<int> layouts = await ReadAsync("SELECT layout FROM aurigraph_export", [], r => r.GetInt32(0), stop);
         if (layouts is [var layout and not ExportTables.Layout])
             throw new ServiceException(service.Says($"has tables of layout {layout}, but this program writes layout "
                 + $"{ExportTables.Layout}; use the release that wrote them, or name an empty database"));
+        Application = application is null ? null : new ApplicationTables(connection, service, application);
+        // The tables of another ledger stay as they are. The export refuses them next.
+        if (Application is not null && (await ReadCursorAsync(stop)).Rules == rules)
+            await Application.PrepareAsync(genesis, rules.Accounts, stop);
+        await RunAsync("COMMIT", [], stop);
     }
 
     /// <summary>Reads the cursor.</summary>
@@ -128,6 +137,8 @@ internal sealed class ExportDatabase(NpgsqlConnection connection, Service servic
         }
         await CopyBatchesAsync(round.Batches, stop);
         await CopyTransfersAsync(round.Batches, stop);
+        if (Application is not null)
+            await Application.WriteAsync(round, stop);
         await RunAsync("INSERT INTO aurigraph_accounts SELECT * FROM unnest($1, $2, $3, $4) ON CONFLICT (account) DO UPDATE "
             + "SET balance = excluded.balance, nonce_highest = excluded.nonce_highest, nonce_marks = excluded.nonce_marks",
             [
@@ -148,10 +159,7 @@ internal sealed class ExportDatabase(NpgsqlConnection connection, Service servic
     /// <inheritdoc/>
     public ValueTask DisposeAsync() => connection.DisposeAsync();
 
-    /// <summary>Not to_regclass: its cache can miss tables that another exporter created while this one waited for the lock.</summary>
-    private async Task<bool> HasTablesAsync(CancellationToken stop) => await ReadAsync(
-        "SELECT 1 FROM pg_tables WHERE tablename = 'aurigraph_export' AND schemaname = ANY (current_schemas(false))", [], _ => true, stop)
-        is not [];
+    private Task<bool> HasTablesAsync(CancellationToken stop) => connection.HasTableAsync("aurigraph_export", stop);
 
     private async Task CopyBatchesAsync(IReadOnlyList<ExportedBatch> batches, CancellationToken stop)
     {
@@ -192,29 +200,10 @@ internal sealed class ExportDatabase(NpgsqlConnection connection, Service servic
         await copy.CompleteAsync(stop);
     }
 
-    private async Task<int> RunAsync(string sql, object[] values, CancellationToken stop)
-    {
-        await using NpgsqlCommand command = Command(sql, values);
-        return await command.ExecuteNonQueryAsync(stop);
-    }
+    private Task<int> RunAsync(string sql, object[] values, CancellationToken stop) => connection.RunAsync(sql, values, stop);
 
-    private async Task<List<T>> ReadAsync<T>(string sql, object[] values, Func<NpgsqlDataReader, T> read, CancellationToken stop)
-    {
-        await using NpgsqlCommand command = Command(sql, values);
-        await using NpgsqlDataReader reader = await command.ExecuteReaderAsync(stop);
-        List<T> rows = [];
-        while (await reader.ReadAsync(stop))
-            rows.Add(read(reader));
-        return rows;
-    }
-
-    private NpgsqlCommand Command(string sql, object[] values)
-    {
-        var command = new NpgsqlCommand(sql, connection);
-        foreach (object value in values)
-            command.Parameters.Add(new NpgsqlParameter { Value = value });
-        return command;
-    }
+    private Task<List<T>> ReadAsync<T>(string sql, object[] values, Func<NpgsqlDataReader, T> read, CancellationToken stop) =>
+        connection.ReadAsync(sql, values, read, stop);
 
     private NodeId OriginOf(string name) => NodeId.TryParse(name, out NodeId origin) ? origin
         : throw new ServiceException(service.Says("has a row in aurigraph_origins that names no node; restore the database"));

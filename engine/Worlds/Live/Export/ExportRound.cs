@@ -9,7 +9,11 @@ namespace Aurigraph.Live.Export;
 /// <param name="To">The cursor after it.</param>
 /// <param name="Batches">The batches between them that took effect, in log order.</param>
 /// <param name="ResumedAt">The first entry after a gap that an operator accepted; null for none. A gap begins a round.</param>
-internal sealed record ExportRound(ExportCursor From, ExportCursor To, IReadOnlyList<ExportedBatch> Batches, long? ResumedAt);
+internal sealed record ExportRound(ExportCursor From, ExportCursor To, IReadOnlyList<ExportedBatch> Batches, long? ResumedAt)
+{
+    /// <summary>The records that the batches have changed, with null for a deletion.</summary>
+    public IReadOnlyDictionary<string, byte[]?> Records { get; init; } = new Dictionary<string, byte[]?>();
+}
 
 /// <summary>A final batch.</summary>
 /// <param name="Index">Its log index.</param>
@@ -23,6 +27,9 @@ internal sealed record ExportedBatch(long Index, long Term, BatchReference Refer
 
     /// <summary>The outcome of each transaction, which <see cref="TransferReplay"/> fills in.</summary>
     public string[] Outcomes => field ??= new string[_ranges.Length];
+
+    /// <summary>The same for the result code of each call.</summary>
+    public int[] ResultCodes => field ??= new int[_ranges.Length];
 
     /// <summary>The bytes of the transaction at a position, from 0.</summary>
     public ReadOnlyMemory<byte> TransactionAt(int position) => Body[_ranges[position]];

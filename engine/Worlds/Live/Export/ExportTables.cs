@@ -23,4 +23,22 @@ internal static class ExportTables
         CREATE TABLE aurigraph_origins (origin text PRIMARY KEY, incarnation bigint NOT NULL, sequence bigint NOT NULL);
         CREATE TABLE aurigraph_gaps (after_index bigint NOT NULL, before_index bigint PRIMARY KEY);
         """;
+
+    /// <summary>The layout of the tables of <see cref="CreateForApplication"/>.</summary>
+    public const int ApplicationLayout = 1;
+
+    /// <summary>Creates the further tables of a ledger with the user's own application.</summary>
+    public const string CreateForApplication = """
+        CREATE TABLE aurigraph_application (
+            layout integer PRIMARY KEY, name text NOT NULL, version integer NOT NULL, calls_after bigint NOT NULL);
+        CREATE TABLE aurigraph_calls (
+            log_index bigint NOT NULL, position integer NOT NULL, kind text NOT NULL, writes integer[] NOT NULL, reads integer[] NOT NULL,
+            write_keys text[] NOT NULL, read_keys text[] NOT NULL, data bytea NOT NULL, numbers bigint[] NOT NULL,
+            result_code integer NOT NULL, PRIMARY KEY (log_index, position));
+        CREATE TABLE aurigraph_records (key text COLLATE "C" PRIMARY KEY, value bytea NOT NULL);
+        """;
+
+    /// <summary>Stores records. Its parameters are an array of keys and an array of values.</summary>
+    public const string PutRecords =
+        "INSERT INTO aurigraph_records SELECT * FROM unnest($1, $2) ON CONFLICT (key) DO UPDATE SET value = excluded.value";
 }

@@ -1,6 +1,7 @@
 using System.Diagnostics.CodeAnalysis;
 using Aurigraph.Applications;
 using Aurigraph.Applications.Mixes;
+using Aurigraph.Applications.Records;
 using Aurigraph.Applications.Schedules;
 using Aurigraph.Experiment;
 using Aurigraph.Live.Services;
@@ -45,6 +46,9 @@ internal sealed class LedgerExport
     /// <summary>The earlier versions and the skipped calls of the application.</summary>
     public ExecutionSchedule Schedule { get; init; } = ExecutionSchedule.Empty;
 
+    /// <summary>Writes the state that the ledger starts with; null if the application sets up nothing.</summary>
+    public Genesis? Genesis { get; init; }
+
     /// <summary>Learns which call the export is executing; null if nothing watches. Set it before the export runs.</summary>
     public CallWatch? Watch { get; set; }
 
@@ -71,7 +75,7 @@ internal sealed class LedgerExport
             try
             {
                 await using ExportDatabase database = await ExportDatabase.OpenAsync(_settings, _password, stop);
-                await database.PrepareAsync(rules, stop);
+                await database.PrepareAsync(rules, _application, Genesis, stop);
                 while (true)
                 {
                     await FollowAsync(database, archive, rules, stop);
@@ -98,15 +102,23 @@ internal sealed class LedgerExport
                 + "name an empty database"));
         _cursor = cursor;
         long filled = archive.FilledEntries;
-        var walk = new ArchiveWalk(archive.ReadFrom(cursor.Index), lastBatches.ToDictionary(id => id.Origin)) { Expired = archive.Expired };
-        var lane = new ExecutionLane(_application ?? new Payments(), rules.Accounts) { Schedule = Schedule, Watch = Watch };
+        var walk = new ArchiveWalk(archive.ReadFrom(cursor.Index), lastBatches.ToDictionary(id => id.Origin))
+        {
+            Expired = archive.Expired,
+            CallsMax = RecordLimits.OfAllVersions(_application).BatchCallsMax,
+        };
+        var records = new RoundRecords();
+        IApplication code = _application ?? new Payments();
+        var lane = new ExecutionLane(code, rules.Accounts) { Schedule = Schedule, Watch = Watch, Records = records };
         var replay = new TransferReplay(rules.Accounts, remembered, lane);
         do
         {
             if (walk.Take(cursor, stop) is { } round)
             {
                 Dictionary<long, ExportedAccount> accounts = await database.ReadAccountsAsync(replay.AccountsOf(round), stop);
-                round = replay.Apply(round, accounts);
+                if (database.Application is { } tables)
+                    records.Begin(await tables.ReadRecordsAsync(replay.KeysOf(round), stop));
+                round = replay.Apply(round, accounts, records);
                 if (!await database.WriteAsync(round, accounts, stop))
                     return;
                 _cursor = cursor = round.To;

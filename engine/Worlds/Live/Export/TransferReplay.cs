@@ -8,8 +8,8 @@ using Aurigraph.Worlds.Intake;
 
 namespace Aurigraph.Live.Export;
 
-/// <summary>Finds the outcome of transfers by the rules of the ledger. A slim node executes nothing, so the balances are those of the
-/// database, and only the accounts of one round are in memory. Pure.</summary>
+/// <summary>Finds the outcome of transfers by the rules of the ledger. A slim node executes nothing, so the balances and records are
+/// those of the database, and only those of one round are in memory. Pure.</summary>
 /// <param name="settings">The accounts.</param>
 /// <param name="remembered">The transfers that the ledger remembers at the cursor, oldest first.</param>
 /// <param name="lane">Executes the transactions.</param>
@@ -28,11 +28,19 @@ internal sealed class TransferReplay(AccountSettings settings, IReadOnlyList<Tra
             .SelectMany(NamedBy).Where(Exists).Distinct(),
     ];
 
+    /// <summary>The keys of the records that a round may read or change.</summary>
+    public string[] KeysOf(ExportRound round) => round.To.BalancesHash is null ? [] :
+    [
+        .. round.Batches.SelectMany(b => Enumerable.Range(0, b.Outcomes.Length).Select(b.TransactionAt))
+            .SelectMany(transaction => lane.KeysOf(transaction.Span)).Distinct(StringComparer.Ordinal),
+    ];
+
     /// <summary>Fills in the outcomes of a round's batches.</summary>
     /// <param name="round">The round after the last one.</param>
     /// <param name="accounts">Those of <see cref="AccountsOf"/> that have a row. They are changed, and others are added.</param>
+    /// <param name="records">The records on which the lane works, with those of <see cref="KeysOf"/>.</param>
     /// <returns>The round with its complete cursor.</returns>
-    public ExportRound Apply(ExportRound round, Dictionary<long, ExportedAccount> accounts)
+    public ExportRound Apply(ExportRound round, Dictionary<long, ExportedAccount> accounts, RoundRecords records)
     {
         if (round.To.BalancesHash is not { } hash)
         {
@@ -49,11 +57,19 @@ internal sealed class TransferReplay(AccountSettings settings, IReadOnlyList<Tra
             {
                 Transfer transfer = batch.TransferAt(i);
                 batch.Outcomes[i] = (settings.HasNonces ? UseNonce(transfer, accounts) : remembers ? Remember(transfer) : null)
-                    ?? OutcomeWords.Of(lane.Run(batch.TransactionAt(i), new CallPlace(batch.Index, i), rows))!;
+                    ?? Execute(batch, i, rows);
             }
             _recent.Commit();
         }
-        return round with { To = round.To with { BalancesHash = rows.Hash, Remembered = _remembered } };
+        ExportCursor to = round.To with { BalancesHash = rows.Hash + records.HashChange, Remembered = _remembered };
+        return round with { To = to, Records = records.Changed };
+    }
+
+    private string Execute(ExportedBatch batch, int position, Rows rows)
+    {
+        TransferOutcome outcome = lane.Run(batch.TransactionAt(position), new CallPlace(batch.Index, position), rows);
+        batch.ResultCodes[position] = lane.ResultCode;
+        return OutcomeWords.Of(outcome)!;
     }
 
     private bool Exists(long account) => (ulong)account < (ulong)settings.Count;

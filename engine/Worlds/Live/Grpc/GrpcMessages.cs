@@ -64,8 +64,13 @@ internal static class GrpcMessages
     }
 
     /// <summary>Describes what the ledger did, and with which entry of the log.</summary>
-    public static Execution Of(TransferResult result, LogIndex index) =>
-        new() { Outcome = (Outcome)result.Outcome, Earlier = (Earlier)result.Earlier, LogIndex = (ulong)index.Value };
+    public static Execution Of(TransferResult result, LogIndex index) => new()
+    {
+        Outcome = (Outcome)result.Outcome,
+        Earlier = (Earlier)result.Earlier,
+        LogIndex = (ulong)index.Value,
+        ResultCode = result.Code,
+    };
 
     /// <summary>Describes a refusal within a stream.</summary>
     public static V11.Refusal Of(Refusal refusal) => new()

@@ -3,6 +3,7 @@ using Aurigraph.Live.Endpoints.Replies;
 using Aurigraph.Live.Endpoints.Transactions;
 using Aurigraph.Live.Network;
 using Aurigraph.Node.Ports;
+using Aurigraph.Node.Records;
 using Aurigraph.V11;
 using Aurigraph.Worlds.Intake;
 using Google.Protobuf;
@@ -41,6 +42,16 @@ internal sealed class TransactionService(EndpointContext node) : V11.Transaction
     /// <inheritdoc/>
     public override Task<AccountsReply> GetAccounts(AccountsRequest request, ServerCallContext context) =>
         AnswerAsync(context, () => AccountsCall.AnswerAsync(node, request, context.CancellationToken));
+
+    /// <inheritdoc/>
+    public override Task<RecordReply> GetRecord(RecordRequest request, ServerCallContext context) => AnswerAsync(context, async () =>
+    {
+        RecordReading reading = await RecordEndpoint.ReadAsync(node, request.Key, context.CancellationToken).ConfigureAwait(false);
+        RecordReply reply = new() { LastApplied = (ulong)reading.Applied.Value };
+        if (reading.Value is { } value)
+            reply.Value = ByteString.CopyFrom(value.Span);
+        return reply;
+    });
 
     /// <summary>Reads a request only when the window has room. The flow control of HTTP/2 then stops the client. Reading does not wait
     /// for the last result, which may wait for Redis.</summary>

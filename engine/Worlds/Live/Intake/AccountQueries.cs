@@ -1,5 +1,6 @@
 using Aurigraph.Experiment;
 using Aurigraph.Node.Ledger;
+using Aurigraph.Node.Records;
 
 namespace Aurigraph.Live.Intake;
 
@@ -11,11 +12,19 @@ public sealed class AccountQueries(Action<long[], Action<AccountReading[]?>> rea
 {
     private int _waiting;
 
+    /// <summary>Reads a record as <see cref="Aurigraph.Node.NodeEntry.ReadRecord"/> does; null if the ledger has no records.</summary>
+    public Action<string, Action<RecordReading?>>? ReadRecord { get; init; }
+
     /// <summary>Asks the ledger for accounts.</summary>
     /// <param name="accounts">From 1 to <see cref="QueryTraffic.AccountsMax"/> accounts that exist.</param>
     /// <param name="answer">Gets a reading for each, or null if the node has no balances now. Must not block.</param>
     /// <returns>Why the request is refused, so that no answer follows; null if it is taken.</returns>
-    public string? Ask(long[] accounts, Action<AccountReading[]?> answer)
+    public string? Ask(long[] accounts, Action<AccountReading[]?> answer) => Pass(answered => read(accounts, answered), answer);
+
+    /// <summary>The same for the record with a valid key. It needs <see cref="ReadRecord"/>.</summary>
+    public string? AskForRecord(string key, Action<RecordReading?> answer) => Pass(answered => ReadRecord!(key, answered), answer);
+
+    private string? Pass<T>(Action<Action<T>> ask, Action<T> answer)
     {
         if (outdated() is { } reason)
             return reason;
@@ -24,10 +33,10 @@ public sealed class AccountQueries(Action<long[], Action<AccountReading[]?>> rea
             Interlocked.Decrement(ref _waiting);
             return "too many requests wait for the ledger of the node";
         }
-        read(accounts, readings =>
+        ask(reading =>
         {
             Interlocked.Decrement(ref _waiting);
-            answer(readings);
+            answer(reading);
         });
         return null;
     }

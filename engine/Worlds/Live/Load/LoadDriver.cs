@@ -69,7 +69,7 @@ public sealed class LoadDriver : IAsyncDisposable
             Secret = ClusterSecret.Load(experiment.Live.Secret),
             Security = Security,
             // An older node would take a call that has the size of a transfer for one, and newer nodes would then execute it.
-            OldestVersion = experiment.Workload.Mix is null ? PeerVersions.Oldest : PeerVersions.WithCalls,
+            OldestVersion = experiment.Workload.Mix is null ? PeerVersions.Oldest : experiment.VersionForCalls(),
         };
         bool isOrdered = experiment.Storage.Nonces == NonceRule.Ordered;
         if (isOrdered && driver != 0)

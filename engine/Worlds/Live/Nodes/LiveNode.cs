@@ -230,7 +230,10 @@ internal sealed partial class LiveNode : IAsyncDisposable
                 Calls = CallMemory.Of(_shared.Budget),
                 IsCutOff = () => peers.Readiness.Judge().IsCutOff,
             };
-        var queries = new AccountQueries(entry.ReadAccounts, () => peers.Readiness.Judge().Outdated);
+        var queries = new AccountQueries(entry.ReadAccounts, () => peers.Readiness.Judge().Outdated)
+        {
+            ReadRecord = settings.Records.HasRecords ? entry.ReadRecord : null,
+        };
         SocketNetwork network = OpenNetwork(
             NetworkOptions(experiment, addresses, credentials, loop) with { Agreement = agreement }, new NodeArrivals(entry.Receiver),
             entrance is null && operations is null ? null

@@ -11,7 +11,8 @@ namespace Aurigraph.Live.Statuses;
 
 /// <summary>A status as a value in Redis: rank, node, ticks of admission, ticks of finality or 0, nonce status or a dash, and the
 /// transaction in Base64, separated by spaces. The log index and the result follow the node, as in
-/// <c>business-1@20/nonce-used/other</c>: older releases accept no further field, and do not read the node of a final status.</summary>
+/// <c>business-1@20/nonce-used/other</c>: older releases accept no further field, and do not read the node of a final status. A result
+/// code other than 0 comes after a third slash.</summary>
 internal static class StatusText
 {
     /// <summary>Writes each value that is ahead of the stored one, and returns what the last key then holds. The last argument is the
@@ -55,6 +56,8 @@ internal static class StatusText
         (TransferOutcome outcome, EarlierTransfer earlier) = status.Result;
         string result = outcome == TransferOutcome.Unknown ? ""
             : $"@{status.Index.Value.ToString(CultureInfo.InvariantCulture)}/{OutcomeWords.Of(outcome)}/{OutcomeWords.Of(earlier)}";
+        if (status.Result.Code != 0)
+            result += $"/{status.Result.Code.ToString(CultureInfo.InvariantCulture)}";
         return string.Create(CultureInfo.InvariantCulture, $"{rank} {node}{result} {status.AdmittedAt.UtcTicks} "
             + $"{status.FinalizedAt?.UtcTicks ?? 0} {status.NonceStatus ?? "-"} {Convert.ToBase64String(status.Bytes.Span)}");
     }
@@ -73,9 +76,18 @@ internal static class StatusText
         return new TransactionStatus(id, status, admittedAt, finalAt.UtcTicks > 0 ? finalAt : null, bytes)
         {
             NonceStatus = nonce == "-" ? null : nonce,
-            Result = node.Split('/') is [_, var outcome, var earlier] ? OutcomeWords.Read(outcome, earlier) : default,
+            Result = ResultIn(node),
             Index = IndexIn(node),
         };
+    }
+
+    private static TransferResult ResultIn(string node)
+    {
+        if (node.Split('/') is not [_, var outcome, var earlier, .. var rest])
+            return default;
+        TransferResult result = OutcomeWords.Read(outcome, earlier);
+        return rest is [var text] && ushort.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out ushort code)
+            ? result with { Code = code } : result;
     }
 
     private static LogIndex IndexIn(string node) =>

@@ -15,6 +15,9 @@ public sealed class TransferSource
     /// <summary>Waking other threads pays only for this many signatures. A driver that falls behind soon has such groups.</summary>
     private const int ParallelMin = 32;
 
+    /// <summary>A lane that finds no call of its own in so many draws sends the last one, whose nonce may then be too old.</summary>
+    private const int RedrawsMax = 1_000;
+
     private readonly ExperimentDefinition _experiment;
     private readonly uint _driver;
     private readonly int _payload;
@@ -106,13 +109,22 @@ public sealed class TransferSource
         for (int i = 0; i < count; i++)
         {
             Transfer head = Draw();
-            _mix.Draw(head.From);
+            DrawCall(_mix, head.From);
             _mix.Write(_buffer.GetSpan(_mix.Length)[.._mix.Length], head.Nonce);
             _buffer.Advance(_mix.Length);
         }
         byte[] content = GC.AllocateUninitializedArray<byte>(room + _buffer.WrittenCount);
         _buffer.WrittenSpan.CopyTo(content.AsSpan(room));
         return content;
+    }
+
+    /// <summary>An application may choose a signer whose ordered nonces belong to another lane. That call is left to the other lane.
+    /// </summary>
+    private void DrawCall(MixSource mix, long payer)
+    {
+        mix.Draw(payer);
+        for (int left = RedrawsMax; left > 0 && _lane is { } lane && mix.Drawn.Signer % lane.Count != lane.Index; left--)
+            mix.Draw(payer);
     }
 
     private Transfer Draw()

@@ -1,7 +1,9 @@
 using System.Runtime.InteropServices;
 using Aurigraph.Experiment;
 using Aurigraph.Node.Ledger;
+using Aurigraph.Node.Records;
 using Aurigraph.Storage.States;
+using Aurigraph.Storage.States.Keyed;
 using Aurigraph.Storage.States.Whole;
 using Aurigraph.Units;
 
@@ -82,7 +84,15 @@ internal static class StateVerification
             : ReadRows(database, folder, accounts) ?? ReadPages(database, folder, accounts);
         if (state is null)
             return balances is null ? (LedgerState.Empty, "no checkpoint yet") : throw Damaged(folder, "it has accounts, but no state");
-        return (state, $"checkpoint at entry {state.Applied}, state hash {state.Hash:x16}, {balances ?? "no balances stored"}");
+        string content = $"{balances ?? "no balances stored"}{ReadRecords(database, folder, state)}";
+        return (state, $"checkpoint at entry {state.Applied}, state hash {state.Hash:x16}, {content}");
+    }
+
+    private static string ReadRecords(IKeyValueReader database, string folder, LedgerState state)
+    {
+        RecordTotals found = RecordCursor.TotalsIn(database);
+        return found != state.Records ? throw Damaged(folder, $"it has {found}, but should have {state.Records}")
+            : found.Count == 0 ? "" : $", {found}";
     }
 
     private static string? ReadRows(IKeyValueReader database, string folder, AccountSettings accounts)

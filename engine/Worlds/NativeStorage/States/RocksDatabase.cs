@@ -58,6 +58,9 @@ internal sealed class RocksDatabase : IKeyValueDatabase
         _reads.ReadNumbers(keys, keySize, numbers, absent);
 
     /// <inheritdoc/>
+    public LookupCost ReadValues(ReadOnlySpan<byte[]> keys, Span<byte[]?> values) => _reads.ReadValues(keys, values);
+
+    /// <inheritdoc/>
     public long? ReadCachedNumber(ReadOnlySpan<byte> key, long absent) => _reads.ReadCachedNumber(key, absent);
 
     /// <inheritdoc/>

@@ -107,16 +107,22 @@ internal sealed unsafe class RocksReads : IKeyValueImage
     public LookupCost ReadNumbers(ReadOnlySpan<byte> keys, int keySize, Span<long> numbers, long absent)
     {
         ObjectDisposedException.ThrowIf(_closed, this);
-        RocksLibrary.SetCounting(CountsOnly);
-        if (_counts == 0)
-            _counts = RocksLibrary.CreateCounts();
-        RocksLibrary.ResetCounts(_counts);
+        ResetCounts();
         fixed (byte* first = keys)
         {
             for (int at = 0; at < numbers.Length; at += KeysAtOnce)
                 ReadNumbers(first + (at * keySize), keySize, numbers.Slice(at, Math.Min(KeysAtOnce, numbers.Length - at)), absent);
         }
-        return RocksLibrary.Count(_counts, BlocksRead) == 0 ? new LookupCost(0, 0, 0) : CostSoFar();
+        return CostSoFar();
+    }
+
+    /// <inheritdoc cref="IKeyValueDatabase.ReadValues"/>
+    public LookupCost ReadValues(ReadOnlySpan<byte[]> keys, Span<byte[]?> values)
+    {
+        ResetCounts();
+        for (int i = 0; i < keys.Length; i++)
+            values[i] = Get(keys[i]);
+        return CostSoFar();
     }
 
     /// <inheritdoc/>
@@ -166,10 +172,20 @@ internal sealed unsafe class RocksReads : IKeyValueImage
             throw DatabaseFailure.Of(_folder, "read", RocksLibrary.TakeText(error));
     }
 
+    private static void ResetCounts()
+    {
+        RocksLibrary.SetCounting(CountsOnly);
+        if (_counts == 0)
+            _counts = RocksLibrary.CreateCounts();
+        RocksLibrary.ResetCounts(_counts);
+    }
+
     /// <summary>What this thread has read since its counters were reset. The library reports index and filter blocks separately only in its
     /// text report.</summary>
     private static LookupCost CostSoFar()
     {
+        if (RocksLibrary.Count(_counts, BlocksRead) == 0)
+            return default;
         string text = RocksLibrary.TakeText(RocksLibrary.ReportCounts(_counts, withoutZeros: 1));
         long others = CountIn(text, "index_block_read_count = ") + CountIn(text, "filter_block_read_count = ");
         return new LookupCost(CountIn(text, "block_read_count = ") - others, others, CountIn(text, "block_read_byte = "));

@@ -17,8 +17,7 @@ public sealed class MixSource
     private MixSource(ExperimentDefinition experiment, TransactionMix mix, SeededGenerator draws)
     {
         (_mix, _application) = (mix, experiment.Application ?? new Payments(mix));
-        Accounts accounts = experiment.Workload.Accounts;
-        _draft = new TransactionDraft(draws, new AccountDraw(accounts, draws.Derive("accounts")).Next, accounts.Count);
+        _draft = LoadDrafts.For(experiment.Workload.Accounts, draws);
         _signatureBytes = (int)experiment.Crypto.SignatureSize.Bytes;
     }
 
@@ -33,7 +32,7 @@ public sealed class MixSource
         experiment.Workload.Mix is { } mix ? new MixSource(experiment, mix, draws) : null;
 
     /// <summary>Draws the next transaction.</summary>
-    /// <param name="signer">The account that signs it.</param>
+    /// <param name="signer">The account that signs it, unless the application chooses another.</param>
     /// <param name="unusual">For the built-in application: the amount, and the minimum balance of the accounts that it reads.</param>
     public void Draw(long signer, (long Amount, long Minimum)? unusual = null)
     {

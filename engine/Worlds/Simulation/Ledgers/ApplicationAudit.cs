@@ -1,10 +1,13 @@
 using Aurigraph.Applications;
 using Aurigraph.Applications.Mixes;
+using Aurigraph.Applications.Records;
 using Aurigraph.Applications.Schedules;
+using Aurigraph.Applications.Trials;
 using Aurigraph.Experiment;
 using Aurigraph.Measurement;
 using Aurigraph.Node.Events;
 using Aurigraph.Node.Ledger;
+using Aurigraph.Node.Records;
 using Aurigraph.Node.Transactions;
 using Aurigraph.Units;
 
@@ -52,26 +55,34 @@ internal sealed class ApplicationAudit(ExperimentDefinition experiment, Action<s
     /// <param name="bytes">The whole transaction.</param>
     /// <param name="read">Returns the balance of an account.</param>
     /// <param name="write">Changes the balance of an account.</param>
-    public TransferOutcome Execute(CallPlace place, ReadOnlySpan<byte> bytes, Func<int, long> read, Action<int, long> write)
+    /// <param name="records">The records.</param>
+    public TransferResult Execute(
+        CallPlace place, ReadOnlySpan<byte> bytes, Func<int, long> read, Action<int, long> write, PlainRecords records)
     {
         long index = place.Entry;
         string? change = rude?.ChangeOf(bytes);
         TransferOutcome outcome = !Call.TryRead(bytes, experiment.Workload.Accounts.Count, out Transaction call) ? TransferOutcome.Invalid
             : call.Kind == Call.DeploymentKind ? TransferOutcome.NoTransfer
-            : IsLeftOut(place, call) ? TransferOutcome.Invalid : Run(index, call, change, read);
+            : IsLeftOut(place, call) ? TransferOutcome.Invalid : Run(index, call with { LogIndex = index }, change, read, records);
         if (change is null)
             _generated.Add((byte)call.Kind, outcome);
         else
             (ChangedCalls, _hasChangedCallApplied) = (ChangedCalls + 1, _hasChangedCallApplied || outcome == TransferOutcome.Applied);
-        ulong effect = (ulong)outcome;
+        ushort code = outcome is TransferOutcome.Applied or TransferOutcome.Uncovered ? (ushort)_after.ResultCode : default;
+        ulong effect = (ulong)outcome + ((ulong)code << 8);
         foreach (int account in outcome == TransferOutcome.Applied ? call.Writes : [])
         {
             write(account, _after[account]);
             effect = StableHash.Mix(effect, _after[account]);
         }
+        foreach ((string key, byte[]? value) in outcome == TransferOutcome.Applied ? _after.ChangedRecords : [])
+        {
+            records.Put(index, key, value);
+            effect = StableHash.Mix(effect, RecordTotals.Of(key, value).Hash);
+        }
         _effects.TryAdd(index, []);
         _effects[index].Add(effect);
-        return outcome;
+        return new TransferResult(outcome) { Code = code };
     }
 
     /// <summary>Names the first call of an entry whose effect on a node differs from its effect here; null if none does.</summary>
@@ -86,19 +97,21 @@ internal sealed class ApplicationAudit(ExperimentDefinition experiment, Action<s
         string which = Call.TryRead(executed.Content.Span[range], long.MaxValue, out Transaction call)
             ? Words(executed.Index.Value, call, rude?.ChangeOf(executed.Content.Span[range])) : "no call";
         return $"{Property}: {executed.Node} gets another result than the plain model for transaction {position + 1} of entry "
-            + $"{executed.Index}, {which}. Execute must depend only on the transaction and its accounts: not on a clock, on random "
-            + "numbers or on state of its own";
+            + $"{executed.Index}, {which}. Execute must depend only on the transaction, its accounts and its records: not on a "
+            + "clock, on random numbers or on state of its own";
     }
 
     private bool IsLeftOut(CallPlace place, in Transaction call) =>
         experiment.Application is not null && (_versions.Skips(place) || call.Kind >= _versions.At(place.Entry).Kinds.Count);
 
-    private TransferOutcome Run(long index, in Transaction call, string? change, Func<int, long> read)
+    private TransferOutcome Run(long index, in Transaction call, string? change, Func<int, long> read, PlainRecords records)
     {
         int[] accounts = [.. call.Writes, .. call.Reads];
         long[] values = [.. accounts.Select(read)];
         values.CopyTo(_before.Open(call));
         values.CopyTo(_after.Open(call));
+        for (int key = 0; key < _after.Keys.Length; key++)
+            _before.Records[key] = _after.Records[key] = records.Get(_after.Keys[key]);
         if (_after.Run(_versions.At(index), call))
             return Check(index, call, change);
         if (_after.Failure is not { } failure)
@@ -111,14 +124,14 @@ internal sealed class ApplicationAudit(ExperimentDefinition experiment, Action<s
         return TransferOutcome.Invalid;
     }
 
-    /// <summary>Nodes survive a call that breaks <see cref="IApplication.KeepsTotal"/>, but it is still a bug. Only
-    /// <see cref="TrialTokens"/> does that on purpose.</summary>
+    /// <summary>Nodes survive a call that breaks <see cref="IApplication.KeepsTotal"/>, but it is still a bug. Only an
+    /// <see cref="ITrialApplication"/> does that on purpose.</summary>
     private TransferOutcome Check(long index, in Transaction call, string? change)
     {
         string? wrongTotal = !_versions.At(index).KeepsTotal || _after.Total == _before.Total ? null
             : $"{Property}: {Words(index, call, change)} in entry {index} changes the total by {_after.Total - _before.Total}, "
                 + $"although {nameof(IApplication.KeepsTotal)} is true";
-        note(BrokenInvariant(index, call, change) ?? (experiment.Application is TrialTokens ? null : wrongTotal));
+        note(BrokenInvariant(index, call, change) ?? (experiment.Application is ITrialApplication ? null : wrongTotal));
         LastFailedEntry = wrongTotal is null ? LastFailedEntry : index;
         return wrongTotal is null ? TransferOutcome.Applied : TransferOutcome.Invalid;
     }
@@ -136,7 +149,8 @@ internal sealed class ApplicationAudit(ExperimentDefinition experiment, Action<s
             how = $"throws {thrown.GetType().Name} ({thrown.Message})";
         }
         IEnumerable<string> changes = call.Writes.ToArray().Distinct().Where(a => _before[a] != _after[a])
-            .Select(a => $"account {a} from {_before[a]} to {_after[a]}");
+            .Select(a => $"account {a} from {_before[a]} to {_after[a]}")
+            .Concat(_after.ChangedRecords.Select(record => $"the record {RecordKeys.Quoted(record.Key)}"));
         return $"{Property}: the invariant of {_versions.At(index).Name} {how} after {Words(index, call, change)} in entry {index}, "
             + "which changes " + string.Join(", ", changes.DefaultIfEmpty("nothing"));
     }

@@ -2,6 +2,7 @@ using System.Buffers.Binary;
 using System.Runtime.InteropServices;
 using Aurigraph.Applications;
 using Aurigraph.Applications.Mixes;
+using Aurigraph.Applications.Records;
 using Aurigraph.Units;
 using Aurigraph.Worlds;
 
@@ -55,6 +56,36 @@ internal sealed class CallChanges(SeededGenerator draws, int accounts)
         }
     }
 
+    /// <summary>Replaces a key, or else adds, drops, swaps or moves one.</summary>
+    /// <param name="call">The call.</param>
+    /// <param name="another">Another call of the load, whose keys are likely to exist.</param>
+    public void ChangeKeys(CopiedCall call, CopiedCall another)
+    {
+        string[] known = [.. call.WriteKeys, .. call.ReadKeys, .. another.WriteKeys, .. another.ReadKeys];
+        bool isWrite = Below(call.WriteKeys.Count + call.ReadKeys.Count + 1) <= call.WriteKeys.Count;
+        (List<string> list, List<string> other) = isWrite ? (call.WriteKeys, call.ReadKeys) : (call.ReadKeys, call.WriteKeys);
+        int at = Below(Math.Max(1, list.Count));
+        switch (list.Count == 0 ? 0 : Below(8))
+        {
+            case 0 when list.Count < RecordLimits.KeysCeiling:
+                list.Insert(at, KeyLike(known));
+                break;
+            case 1:
+                list.RemoveAt(at);
+                break;
+            case 2:
+                (list[at], list[^1]) = (list[^1], list[at]);
+                break;
+            case 3 when other.Count < RecordLimits.KeysCeiling:
+                other.Add(list[at]);
+                list.RemoveAt(at);
+                break;
+            default:
+                list[at] = KeyLike(known);
+                break;
+        }
+    }
+
     /// <summary>Replaces a number of eight bytes, or a narrower field at any offset. Empty data gets a number.</summary>
     public void ChangeNumbers(CopiedCall call)
     {
@@ -90,6 +121,13 @@ internal sealed class CallChanges(SeededGenerator draws, int accounts)
     private int AccountLike(int account, int signer, int[] named) => OneOf(
         Below(accounts), Below(accounts), OneOf(named), OneOf(named), signer,
         (account + 1) % accounts, (account + accounts - 1) % accounts, OneOf(0, accounts - 1));
+
+    /// <summary>Mostly one of the known keys. Otherwise one that looks like it, or that is not valid.</summary>
+    private string KeyLike(string[] known)
+    {
+        string key = known.Length == 0 ? "key" : OneOf(known);
+        return Below(3) > 0 ? key : OneOf(key + "0", "0" + key, key.ToUpperInvariant(), "", key + new string('x', RecordKeys.BytesMax));
+    }
 
     private long NumberLike(long number)
     {

@@ -89,6 +89,10 @@ internal sealed class DrawnTransactions(ExperimentDefinition experiment, SeededG
     /// <summary>Draws whether a client also asks for an account, and returns its number; null if not.</summary>
     public long? DrawQuestion() => IsIrregular() ? _earlier.Count > 0 ? Earlier().From : _accounts.Next() : null;
 
+    /// <summary>The key of a record that the last call has named, for a client to ask for; null if it has named none.</summary>
+    public string? LastKey() => _mix is not null && _mix.Drawn is { KeyCount: > 0 } call
+        ? call.WriteKeys is [var written, ..] ? written : call.ReadKeys[0] : null;
+
     private bool IsIrregular() => experiment.Simulation.Irregular > 0 && draws.NextDouble() < experiment.Simulation.Irregular;
 
     private Transfer Earlier() => _earlier[(int)draws.NextInt64(_earlier.Count)];
@@ -154,13 +158,13 @@ internal sealed class DrawnTransactions(ExperimentDefinition experiment, SeededG
         if (kind == Irregularity.Repeated)
             return earlier;
         long payer = kind == Irregularity.NonceReused ? Transfer.Read(earlier).From : NextPayer();
-        ulong nonce = kind == Irregularity.NonceReused ? Transfer.Read(earlier).Nonce
-            : NextNonce(payer, kind == Irregularity.NonceLeap ? 1 + draws.NextInt64(NonceLeapMax) : 1);
+        long step = kind == Irregularity.NonceLeap ? 1 + draws.NextInt64(NonceLeapMax) : 1;
         if (kind == Irregularity.Deployment)
-            return NewDeployment(payer, nonce)!;
+            return NewDeployment(payer, NextNonce(payer, step))!;
         // About half of the accounts are below their initial balance, so with that minimum the order of reads and writes matters.
         long amount = kind == Irregularity.LargeAmount ? draws.NextInt64(2 * LedgerSetup.InitialBalance) : 1 + draws.NextInt64(AmountMax);
         mix.Draw(payer, (kind == Irregularity.Invalid ? -amount : amount, IsIrregular() ? LedgerSetup.InitialBalance : 0));
+        ulong nonce = kind == Irregularity.NonceReused ? Transfer.Read(earlier).Nonce : NextNonce(mix.Drawn.Signer, step);
         byte[] transaction = rude?.Replace(mix.Drawn, nonce) ?? Encoded(mix, nonce);
         if (kind == Irregularity.Forged && _mayForge)
             MarkedSignatures.Forge(transaction);

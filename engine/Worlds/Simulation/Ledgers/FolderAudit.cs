@@ -73,19 +73,21 @@ internal sealed class FolderAudit(StoresOnFiles stores, FullDetail world, Seeded
         for (long account = 0; book is not null && isRight && account < _accounts.Count; account++)
             isRight = book.Balance(account) == world.Ledger.AccountAfter(account, state.Applied).Balance;
         return isRight ? world.Ledger.WrongState(Node, state)
-            : $"{LedgerAudit.Property}: the balances that {Node} has stored for entry {state.Applied} differ from the plain model";
+            : $"{LedgerAudit.Property}: the balances or records that {Node} has stored for entry {state.Applied} differ from the "
+                + "plain model";
     }
 
-    /// <summary>Returns the stored state, the hash of its balances, and the balances unless they stay on disk.</summary>
+    /// <summary>Returns the stored state, the hash of its balances and records, and the balances unless they stay on disk.</summary>
     private (LedgerState, ulong, AccountBook?) Open(SimulatedProcess process, StateStoreSettings layout)
     {
         NodeStorageSettings settings = stores.Settings with { State = layout };
         NodeStorage storage = StorageProvider.Open(process.At(stores.Folder.Text), settings, ExceptionDispatchInfo.Throw, process.Time);
         LedgerState state = storage.RecoverState();
+        ulong records = storage.CountRecords().Hash;
         if (storage.State.Balances is { } rows)
-            return (state, rows.Hash, null);
+            return (state, rows.Hash + records, null);
         var book = new AccountBook(_accounts);
         storage.State.ReadAccounts(book);
-        return (state, book.Hash, book);
+        return (state, book.Hash + records, book);
     }
 }

@@ -1,3 +1,4 @@
+using Aurigraph.Applications.Records;
 using Aurigraph.Applications.Schedules;
 using Aurigraph.Consensus.Log;
 using Aurigraph.Experiment;
@@ -6,6 +7,7 @@ using Aurigraph.Node.Events;
 using Aurigraph.Node.Ledger;
 using Aurigraph.Node.Operations;
 using Aurigraph.Node.Ports;
+using Aurigraph.Node.Records;
 using Aurigraph.Ordering.Batches;
 using Aurigraph.Simulation.Peers;
 using Aurigraph.Simulation.World;
@@ -24,14 +26,13 @@ internal sealed class LedgerAudit(SimulatedWorld world, Action<string?> note, Ap
     /// <summary>The name of the property that concerns balances, outcomes and contracts.</summary>
     public const string Property = "ledger";
 
-    private readonly PlainLedger _plain = new(LedgerSetup.AccountsOf(world.Experiment), calls, world.Experiment.Simulation.Constants);
+    private readonly PlainLedger _plain = SetUp(world.Experiment, calls);
     private readonly PlainStore _store = new();
     private readonly Dictionary<BatchDigest, IReadOnlyList<TransactionGroup>> _closed = [];
     private readonly Dictionary<NodeId, (long Incarnation, long Sequence)> _lastBatches = [];
 
     // For each node: it has executed every batch after this entry itself, since its start or its last snapshot.
     private readonly Dictionary<NodeId, LogIndex> _executesAfter = [];
-    private readonly List<EntryFacts> _entries = [new(VirtualTime.Zero, 0, 0, new PlainStore().Values, null, null)];
     private readonly HashSet<NodeId> _takingPart = [];
     private int _version = PeerVersions.Oldest;
 
@@ -39,7 +40,9 @@ internal sealed class LedgerAudit(SimulatedWorld world, Action<string?> note, Ap
     public bool HasSwitched { get; private set; }
 
     /// <summary>The committed entries by their index. The first stands for the empty ledger.</summary>
-    public IReadOnlyList<EntryFacts> Entries => _entries;
+    public IReadOnlyList<EntryFacts> Entries => Facts;
+
+    private List<EntryFacts> Facts => field ??= [FactsNow(VirtualTime.Zero, batch: null, results: null)];
 
     private ExperimentDefinition Experiment => world.Experiment;
 
@@ -53,11 +56,11 @@ internal sealed class LedgerAudit(SimulatedWorld world, Action<string?> note, Ap
                 _closed[batch.Digest] = [.. batch.Groups.Select(group => group.Part(0, group.Count))];
                 break;
             case Committed committed:
-                foreach (LogEntry entry in committed.Entries.Where(entry => entry.Index.Value == _entries.Count))
+                foreach (LogEntry entry in committed.Entries.Where(entry => entry.Index.Value == Facts.Count))
                     Replay(entry);
                 break;
             case BalancesChanged changed when FactsOf(changed.Index) is { } facts && facts.Hash != changed.BalancesHash:
-                note($"{Property}: the balances of {changed.Node} after entry {changed.Index} differ from the plain model");
+                note($"{Property}: the balances or records of {changed.Node} after entry {changed.Index} differ from the plain model");
                 break;
             case Executed executed when FactsOf(executed.Index) is { } facts:
                 note(calls.Difference(executed) ?? WrongResult(executed, facts) ?? WrongCounts(executed, facts)
@@ -87,12 +90,15 @@ internal sealed class LedgerAudit(SimulatedWorld world, Action<string?> note, Ap
         note(WrongState(node, state));
     }
 
-    /// <summary>Compares the contracts and the key-value store of a state. Returns the violation, if any.</summary>
+    /// <summary>Compares the contracts, the records and the key-value store of a state. Returns the violation, if any.</summary>
     public string? WrongState(NodeId node, LedgerState state)
     {
         if (FactsOf(state.Applied) is { Values: var values } && (values.Count != state.Store.Values.Count
             || state.Store.Values.Any(pair => values.GetValueOrDefault(pair.Key) != pair.Value)))
             return $"{Property}: the key-value store of {node} after entry {state.Applied} differs from the plain model";
+        RecordTotals right = node.Role == NodeRole.Slim ? default : FactsOf(state.Applied)?.Records ?? state.Records;
+        if (state.Records != right)
+            return $"{Property}: {node} has {state.Records} after entry {state.Applied}, but the plain model has {right}";
         return node.Role == NodeRole.Slim ? null : WrongContracts(node, state.Applied, state.Contracts);
     }
 
@@ -115,16 +121,25 @@ internal sealed class LedgerAudit(SimulatedWorld world, Action<string?> note, Ap
                 $"entry {reading.Applied}, which the plain model does not have");
     }
 
+    /// <summary>A node answers a question about a record. One from the disk may be newer than the entry that the answer names.</summary>
+    public void OnReading(NodeId node, string key, RecordReading reading)
+    {
+        bool IsRead(byte[]? value) => reading.Value is { } read ? value is not null && read.Span.SequenceEqual(value) : value is null;
+        if (!world.Find(node).IsForeign && !_plain.Records.ValuesSince(key, reading.Applied.Value).Any(IsRead))
+            note($"{Property}: {node} answers with a value of the record {RecordKeys.Quoted(key)} after entry {reading.Applied}, " +
+                "which the plain model does not have");
+    }
+
     private string? WrongResult(Executed executed, EntryFacts facts)
     {
         for (int i = 0; i < executed.Results.Length; i++)
         {
             (TransferResult told, PlainResult? plain) = (executed.Results.Span[i], facts.Results?.ElementAtOrDefault(i));
-            if (plain is { Result: var right } known && told.Outcome == right.Outcome
+            if (plain is { Result: var right } known && told.Outcome == right.Outcome && told.Code == right.Code
                 && (told.Earlier == right.Earlier || (told.Earlier == EarlierTransfer.Unknown && MayHaveForgotten(executed.Node, known))))
                 continue;
-            return $"{Property}: {executed.Node} reports {told.Outcome} after {told.Earlier} for a transaction of entry " +
-                $"{executed.Index}, but the plain model has {plain?.Result.Outcome} after {plain?.Result.Earlier}";
+            return $"{Property}: {executed.Node} reports {told} for a transaction of entry {executed.Index}, " +
+                $"but the plain model has {plain?.Result}";
         }
         return null;
     }
@@ -156,7 +171,7 @@ internal sealed class LedgerAudit(SimulatedWorld world, Action<string?> note, Ap
             : null;
 
     /// <summary>Null for an entry that is not committed, which the other checks report.</summary>
-    private EntryFacts? FactsOf(LogIndex index) => _entries.ElementAtOrDefault((int)index.Value);
+    private EntryFacts? FactsOf(LogIndex index) => Facts.ElementAtOrDefault((int)index.Value);
 
     private void Replay(LogEntry entry)
     {
@@ -168,7 +183,17 @@ internal sealed class LedgerAudit(SimulatedWorld world, Action<string?> note, Ap
         }
         BatchReference? batch = (entry.Payload as BatchPayload)?.Reference;
         PlainResult[]? results = batch is not null && TakeIfNew(batch.Id) ? Execute(entry.Index, batch) : null;
-        _entries.Add(new EntryFacts(world.Kernel.Now, _plain.Hash, _plain.Contracts, _store.Values, batch, results));
+        Facts.Add(FactsNow(world.Kernel.Now, batch, results));
+    }
+
+    private EntryFacts FactsNow(VirtualTime at, BatchReference? batch, PlainResult[]? results) =>
+        new(at, _plain.Hash, _plain.Contracts, _store.Values, batch, results) { Records = _plain.Records.Totals };
+
+    private static PlainLedger SetUp(ExperimentDefinition experiment, ApplicationAudit calls)
+    {
+        var plain = new PlainLedger(LedgerSetup.AccountsOf(experiment), calls, experiment.Simulation.Constants);
+        experiment.Genesis()?.WriteTo(plain);
+        return plain;
     }
 
     /// <summary>Every node that has applied an entry must be able to read all later ones. A new network does not wait for the

@@ -1,4 +1,5 @@
 using System.Buffers.Binary;
+using Aurigraph.Applications.Records;
 using Aurigraph.Applications.Schedules;
 using Aurigraph.Node.Ledger;
 using Aurigraph.Node.Transactions;
@@ -11,7 +12,7 @@ namespace Aurigraph.Simulation.Ledgers;
 /// <param name="accounts">The accounts.</param>
 /// <param name="calls">Executes the calls, whose meaning only the application knows.</param>
 /// <param name="constants">Those that the simulation has lowered.</param>
-internal sealed class PlainLedger(AccountSettings accounts, ApplicationAudit calls, NodeConstants constants)
+internal sealed class PlainLedger(AccountSettings accounts, ApplicationAudit calls, NodeConstants constants) : IStateWriter
 {
     private const ulong NonceWindow = 64;
 
@@ -24,15 +25,25 @@ internal sealed class PlainLedger(AccountSettings accounts, ApplicationAudit cal
     private readonly Dictionary<Head, Executed> _executed = [];
     private readonly HashSet<string> _contracts = new(StringComparer.Ordinal);
     private long _executions;
+    private ulong _balancesHash;
 
-    /// <summary>The <see cref="BalanceHash"/> of all balances.</summary>
-    public ulong Hash { get; private set; }
+    /// <summary>The <see cref="BalanceHash"/> of all balances, plus the hash of all records.</summary>
+    public ulong Hash => _balancesHash + Records.Totals.Hash;
+
+    /// <summary>The records.</summary>
+    public PlainRecords Records { get; } = new();
 
     /// <summary>For so many executions a repeated transfer is recognised, if nonces are not ordered.</summary>
     public int RememberedTransfers { get; } = constants.Of(NodeConstant.RecentTransfers, 8_192);
 
     /// <summary>The number of different contracts that are deployed.</summary>
     public int Contracts => _contracts.Count;
+
+    /// <inheritdoc/>
+    public void SetAccount(int account, long value) => Change(account, Initial with { Balance = value });
+
+    /// <inheritdoc/>
+    public void PutRecord(string key, ReadOnlySpan<byte> value) => Records.Put(0, key, value.ToArray());
 
     /// <summary>Executes a transaction at a place in the log, unless the rules skip it.</summary>
     public TransferResult Execute(CallPlace place, ReadOnlySpan<byte> transaction)
@@ -49,14 +60,16 @@ internal sealed class PlainLedger(AccountSettings accounts, ApplicationAudit cal
         }
         bool isCall = Call.IsMarked(transaction);
         void Write(int account, long balance) => Change(account, Latest(account) with { Index = index, Balance = balance });
-        TransferOutcome outcome = isCall ? calls.Execute(place, transaction, account => Latest(account).Balance, Write) : Pay(index, head);
+        TransferResult result =
+            isCall ? calls.Execute(place, transaction, account => Latest(account).Balance, Write, Records) : new(Pay(index, head));
+        TransferOutcome outcome = result.Outcome;
         if (outcome == TransferOutcome.NoTransfer && _contracts.Count < _contractsMax)
         {
             ReadOnlySpan<byte> code = isCall ? ContractDeployment.CodeOf(transaction) : transaction.Slice(Head.Size, head.CodeLength);
             _contracts.Add(Convert.ToHexString(code));
         }
         _executed[key] = new Executed(head, outcome, ++_executions, index);
-        return new TransferResult(outcome);
+        return result;
     }
 
     /// <summary>With ordered nonces, the entry that has executed a transaction; null if none has.</summary>
@@ -121,7 +134,7 @@ internal sealed class PlainLedger(AccountSettings accounts, ApplicationAudit cal
     /// <summary>An account has one version for each entry that changes it, because no reader sees a part of an entry.</summary>
     private void Change(long account, AccountVersion next)
     {
-        Hash += BalanceHash.Of(accounts, account, next.Balance) - BalanceHash.Of(accounts, account, Latest(account).Balance);
+        _balancesHash += BalanceHash.Of(accounts, account, next.Balance) - BalanceHash.Of(accounts, account, Latest(account).Balance);
         if (!_versions.TryGetValue(account, out List<AccountVersion>? versions))
             _versions.Add(account, versions = [Initial]);
         if (versions[^1].Index == next.Index)

@@ -37,7 +37,7 @@ internal sealed class RecoveryAudit(StoresOnFiles stores, LedgerAudit ledger, Se
         {
             Found damaged = _copy.Read(stores.Settings, Damage, Look);
             bool isSilent = damaged.Notes.Length == 0 && damaged.Kept != whole.Kept;
-            string? loss = damaged.Wrong ?? (isSilent ? $"loses data without a word: it has {damaged.Kept} instead of {whole.Kept}" : null);
+            string? loss = damaged.Wrong ?? (isSilent ? $"silently has {damaged.Kept} instead of {whole.Kept}" : null);
             return loss is null ? null : $"{Property}: after {_damage}, {Node} {loss}";
         }
         catch (StorageException)
@@ -103,7 +103,7 @@ internal sealed class RecoveryAudit(StoresOnFiles stores, LedgerAudit ledger, Se
             return null;
         var book = new AccountBook(stores.Settings.Ledger!.Accounts);
         storage.State.ReadAccounts(book);
-        return book.Hash == ledger.Entries[(int)state.Applied.Value].Hash ? null : "starts with wrong balances";
+        return book.Hash + state.Records.Hash == ledger.Entries[(int)state.Applied.Value].Hash ? null : "starts with wrong balances";
     }
 
     private string? WrongBody(ArchiveFeed archive)

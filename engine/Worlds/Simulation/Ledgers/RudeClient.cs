@@ -24,6 +24,7 @@ internal sealed class RudeClient(ExperimentDefinition experiment, SeededGenerato
         Part.Numbers, Part.Numbers, Part.Numbers, Part.Numbers, Part.Length,
     ];
 
+    private readonly Part[] _parts = experiment.RecordLimits().HasRecords ? [.. Parts, Part.Keys, Part.Keys, Part.Keys] : Parts;
     private readonly CallChanges _changes = new(draws, (int)experiment.Workload.Accounts.Count);
     private readonly MixSource _others = MixSource.Of(experiment, draws.Derive("other signers"))!;
     private readonly int _signatureBytes = (int)experiment.Crypto.SignatureSize.Bytes;
@@ -38,6 +39,7 @@ internal sealed class RudeClient(ExperimentDefinition experiment, SeededGenerato
         Signer,
         Kind,
         Accounts,
+        Keys,
         Numbers,
         Length,
     }
@@ -74,12 +76,13 @@ internal sealed class RudeClient(ExperimentDefinition experiment, SeededGenerato
         [Part.Signer] => "a changed signer",
         [Part.Kind] => "a changed kind",
         [Part.Accounts] => "changed accounts",
+        [Part.Keys] => "changed keys",
         [Part.Numbers] => "changed numbers",
         [Part.Length] => "a changed length",
         _ => "several changes",
     };
 
-    private Part NextPart() => Parts[draws.NextInt64(Parts.Length)];
+    private Part NextPart() => _parts[draws.NextInt64(_parts.Length)];
 
     /// <summary>The signer keeps its nonce, and signs a call that was made for another account.</summary>
     private CopiedCall CallOfAnother(int signer)
@@ -94,6 +97,8 @@ internal sealed class RudeClient(ExperimentDefinition experiment, SeededGenerato
             _changes.ChangeKind(call, experiment.Application!.Kinds.Count);
         else if (part == Part.Accounts)
             _changes.ChangeAccounts(call);
+        else if (part == Part.Keys)
+            _changes.ChangeKeys(call, CallOfAnother(call.Signer));
         else if (part == Part.Numbers)
             _changes.ChangeNumbers(call);
         else if (part == Part.Length)

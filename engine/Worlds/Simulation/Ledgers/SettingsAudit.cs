@@ -60,7 +60,7 @@ internal sealed class SettingsAudit(StoresOnFiles stores, FullDetail world, Seed
             yield return new("another size of transactions", Own with { TransactionSize = Own.TransactionSize + 1 });
         if (Node.Role == NodeRole.Validator)
             yield return new("another protocol", Own with { Protocol = OrderingProtocols.All.First(other => other != Own.Protocol) });
-        if (world.Ledger.Entries[(int)Stored].Hash != world.Ledger.Entries[0].Hash)
+        if (world.Ledger.Entries[(int)Stored] is var facts && facts.Hash != facts.Records.Hash && Stored > 0)
             yield return new("too few accounts", Own with { Accounts = Own.Accounts with { Count = 2 } });
         if (Stored > 0 && stores.Durable.BeginIndex.Value > 1 && Node.Role == NodeRole.Validator)
         {

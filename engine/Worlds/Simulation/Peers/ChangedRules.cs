@@ -25,6 +25,15 @@ internal sealed class ChangedRules(IApplication code) : IApplication
     public bool KeepsTotal => code.KeepsTotal;
 
     /// <inheritdoc/>
+    public int RecordBytesMax => code.RecordBytesMax;
+
+    /// <inheritdoc/>
+    public int KeysMax => code.KeysMax;
+
+    /// <inheritdoc/>
+    public void SetUp(InitialState state) => code.SetUp(state);
+
+    /// <inheritdoc/>
     public void Generate(TransactionDraft draft) => code.Generate(draft);
 
     /// <inheritdoc/>

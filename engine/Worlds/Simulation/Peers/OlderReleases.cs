@@ -30,5 +30,6 @@ internal static class OlderReleases
 
     /// <summary>The version that a transaction needs.</summary>
     public static int VersionFor(ReadOnlySpan<byte> transaction) =>
-        Call.IsMarked(transaction) ? 6 : ContractDeployment.IsMarked(transaction) ? 4 : ProtocolVersions.Oldest;
+        Call.HasKeys(transaction) ? 7 : Call.IsMarked(transaction) ? 6
+        : ContractDeployment.IsMarked(transaction) ? 4 : ProtocolVersions.Oldest;
 }

@@ -78,7 +78,7 @@ internal sealed class Closing(SimulatedWorld world) : IKernelEvent
 
     /// <summary>Whether a node's release keeps the calls of the load out, or a new network has moved on without waiting for it.</summary>
     private bool IsTooOld(SimulatedNode node) => node.IsUp && world.Full is { } full
-        && ((world.Experiment.Workload.Mix is not null && node.NewestVersion < PeerVersions.WithCalls)
+        && ((world.Experiment.Workload.Mix is not null && node.NewestVersion < world.Experiment.VersionForCalls())
             || (!full.Ledger.TakesPart(node.Id) && world.Nodes.Any(other => other.Peers?.Agreement?.Range.Oldest > node.NewestVersion)));
 
     private bool UpgradeOldNodes()

@@ -138,13 +138,15 @@ internal sealed class FullDetail
         };
     }
 
-    /// <summary>Gives a submission for a node its bytes. Some clients also ask a node for an account.</summary>
+    /// <summary>Gives a submission for a node its bytes. Some clients also ask a node for an account and a record.</summary>
     public TransactionGroup Fill(NodeId node, TransactionGroup group)
     {
         if (Transactions.DrawQuestion() is { } account)
         {
             SimulatedNode asked = _world.Nodes[(int)_draws.NextInt64(_world.Nodes.Count)];
             asked.ReadAccount(account, reading => Ledger.OnReading(asked.Id, account, reading));
+            if (Transactions.LastKey() is { } key)
+                asked.ReadRecord(key, reading => Ledger.OnReading(asked.Id, key, reading));
         }
         bool mayDeploy = Experiment.Live.ProtocolVersion is null or >= ProtocolVersions.WithContracts
             || _world.Find(node).Peers?.Agreement!.Status.StateVersion >= ProtocolVersions.WithContracts;

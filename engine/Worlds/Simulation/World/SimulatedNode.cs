@@ -9,6 +9,7 @@ using Aurigraph.Node.Intake;
 using Aurigraph.Node.Ledger;
 using Aurigraph.Node.Operations;
 using Aurigraph.Node.Ports;
+using Aurigraph.Node.Records;
 using Aurigraph.Simulation.Actors;
 using Aurigraph.Simulation.Clients;
 using Aurigraph.Simulation.Cores;
@@ -364,6 +365,13 @@ internal sealed class SimulatedNode : IOperationTarget
     {
         if (_settings.Executes)
             ReadAccounts([account], readings => Array.ForEach(readings ?? [], answered));
+    }
+
+    /// <summary>Asks for a record. Only a running node with records answers.</summary>
+    public void ReadRecord(string key, Action<RecordReading> answered)
+    {
+        if (_settings.Executes)
+            _entry?.ReadRecord(key, reading => Array.ForEach(reading is null ? [] : [reading], answered));
     }
 
     /// <summary>Calls <see cref="NodeEntry.ReadAccounts"/>. A node that is down does not answer.</summary>

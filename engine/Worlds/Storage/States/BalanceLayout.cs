@@ -46,7 +46,8 @@ internal static class BalanceLayout
             DropRows(database, AccountKey.First, AccountKey.End);
             return;
         }
-        if (!accounts.Matches(mark.Accounts))
+        // Rows never hold nonces. With ordered nonces they can only come from a set-up, before any nonce was used.
+        if (!accounts.Matches(mark.Accounts with { HasNonces = accounts.HasNonces }))
             throw OfOtherAccounts(folder, mark.Accounts, accounts);
         database.ClearNow(PageKey.First, PageKey.End);
         var pages = new PageWriter(database, accounts);
@@ -120,7 +121,8 @@ internal static class BalanceLayout
         return mark;
     }
 
-    private static void DropRows(IKeyValueDatabase database, ReadOnlySpan<byte> from, ReadOnlySpan<byte> until)
+    /// <summary>Removes a range of keys, if it has any. A needless removal would slow down later reads.</summary>
+    public static void DropRows(IKeyValueDatabase database, ReadOnlySpan<byte> from, ReadOnlySpan<byte> until)
     {
         bool isAny = false;
         database.Visit(from, until, (_, _) => !(isAny = true));

@@ -4,11 +4,11 @@ using Aurigraph.Experiment;
 using Aurigraph.Node.Ledger;
 using Aurigraph.Node.Ports;
 using Aurigraph.Storage.Logs;
+using Aurigraph.Storage.States.Keyed;
 
 namespace Aurigraph.Storage.States;
 
-/// <summary>The balances of one node in an embedded database, account by account. Several threads look up accounts in parallel, another
-/// reads snapshots, and the writer of the state store writes.</summary>
+/// <summary>The balances of one node in an embedded database, account by account.</summary>
 internal sealed class DatabaseBalances : IBalanceStore, IDisposable
 {
     private readonly string _folder;
@@ -16,60 +16,38 @@ internal sealed class DatabaseBalances : IBalanceStore, IDisposable
     private readonly AccountSettings _accounts;
     private readonly IWriteQueue _writer;
     private readonly StorageCounters _counters;
-    private readonly IReadQueue[] _readers;
-    private readonly IReadQueue _imageReader;
+    private readonly StoreAccess _store;
+    private readonly DatabaseRecords? _records;
     private readonly StagedBalances _staged;
     private readonly byte[] _row;
-    private readonly HashSet<StateImage> _images = [];
     private BalanceMark _mark;
-    private int _turn;
 
     // Cached reads run on the node's loop, which may still be in a handler when the store closes.
     private readonly Lock _cachedReads = new();
     private bool _isClosed;
 
     /// <summary>Opens the balances in a database, and converts their layout if necessary.</summary>
-    /// <param name="folder">Its folder, for errors.</param>
-    /// <param name="database">The database.</param>
-    /// <param name="settings">Settings of the state store.</param>
-    /// <param name="writer">The writer of the state store.</param>
-    /// <param name="counters">Counts lookups and writes.</param>
-    /// <param name="failed">Called once if balances cannot be read.</param>
+    /// <param name="store">The database with its threads.</param>
+    /// <param name="records">The records that change with the balances; null if there are none.</param>
     /// <exception cref="StorageException">The stored balances are damaged, or belong to other accounts.</exception>
-    public DatabaseBalances(StorePath folder, IKeyValueDatabase database, StateStoreSettings settings, IWriteQueue writer,
-        StorageCounters counters, Action<Exception> failed)
+    public DatabaseBalances(StoreAccess store, DatabaseRecords? records)
     {
+        StateStoreSettings settings = store.Settings;
         _accounts = settings.AccountsOnDisk
-            ?? throw new ArgumentException("Balances can only be looked up if the settings name the accounts.", nameof(settings));
-        (_folder, _database, _writer, _counters) = (folder, database, writer, counters);
+            ?? throw new ArgumentException("Balances can only be looked up if the settings name the accounts.", nameof(store));
+        (_store, _records) = (store, records);
+        (_folder, _database, _writer, _counters) = (store.Folder, store.Database, store.Writer, store.Counters);
         _row = new byte[Math.Max(AccountRow.MinSize, settings.RowSize)];
-        _mark = BalanceLayout.Rows(database, folder, _accounts, _row.Length, settings.RowsAtStart);
-        _staged = new StagedBalances(database, _accounts, _row.Length, settings.RowsAtStart, folder.Machine.Constants);
-        _readers = [.. Enumerable.Range(1, settings.ReadThreads)
-            .Select(_ => folder.Machine.NewReader(StoreThread.AccountReader, folder, failed, settings.Disk))];
-        _imageReader = folder.Machine.NewReader(StoreThread.ImageReader, folder, failed, settings.Disk);
+        _mark = BalanceLayout.Rows(_database, _folder, _accounts, _row.Length, settings.RowsAtStart);
+        _staged = new StagedBalances(_database, _accounts, _row.Length, settings.RowsAtStart, store.Folder.Machine.Constants);
     }
 
     /// <inheritdoc/>
     public ulong Hash => _mark.Hash;
 
     /// <inheritdoc/>
-    public void Read(ReadOnlyMemory<long> accounts, Memory<long> balances, IActorRef replyTo, object completion, int batches = 1)
-    {
-        int parts = Math.Min(StoreModel.LookupThreads(accounts.Length, batches), _readers.Length);
-        int left = parts;
-        for (int part = 0; part < parts; part++)
-        {
-            int from = (int)((long)accounts.Length * part / parts);
-            int until = (int)((long)accounts.Length * (part + 1) / parts);
-            NextReader().Enqueue(() =>
-            {
-                LookUp(accounts.Span[from..until], balances.Span[from..until]);
-                if (Interlocked.Decrement(ref left) == 0)
-                    replyTo.Tell(completion, ActorRefs.NoSender);
-            }, until - from);
-        }
-    }
+    public void Read(ReadOnlyMemory<long> accounts, Memory<long> balances, IActorRef replyTo, object completion, int batches = 1) =>
+        _store.LookUp(accounts.Length, batches, part => LookUp(accounts.Span[part], balances.Span[part]), replyTo, completion);
 
     /// <inheritdoc/>
     public bool TryReadCached(ReadOnlySpan<long> accounts, Span<long> balances)
@@ -107,23 +85,14 @@ internal sealed class DatabaseBalances : IBalanceStore, IDisposable
 
     /// <inheritdoc/>
     public void TakeImage(IActorRef replyTo, Func<IStateImage?, object> completion) =>
-        _imageReader.Enqueue(() => replyTo.Tell(completion(OpenImage()), ActorRefs.NoSender));
+        _store.TakeImage(BalancesIn, replyTo, completion);
 
-    /// <summary>Ends the threads. The writer must have ended before.</summary>
+    /// <summary>Waits for a cached read, and allows no further one.</summary>
     public void Dispose()
     {
         lock (_cachedReads)
             _isClosed = true;
-        foreach (IReadQueue reader in _readers)
-            reader.Dispose();
-        _imageReader.Dispose();
-        foreach (StateImage image in _images)
-            image.Close();
     }
-
-    /// <summary>The first idle reader, so that the others start only under load; if all are busy, each in turn.</summary>
-    private IReadQueue NextReader() =>
-        Array.Find(_readers, reader => reader.IsIdle) ?? _readers[_turn = (_turn + 1) % _readers.Length];
 
     private void LookUp(ReadOnlySpan<long> accounts, Span<long> balances)
     {
@@ -149,6 +118,7 @@ internal sealed class DatabaseBalances : IBalanceStore, IDisposable
             AccountRow.Write(_row, accounts[i], balances[i]);
             _database.Put(key, _row);
         }
+        _records?.StageChanges();
         Mark(state, _mark with { Hash = changes.Hash });
     }
 
@@ -156,9 +126,11 @@ internal sealed class DatabaseBalances : IBalanceStore, IDisposable
     {
         byte last = _mark.Generation;
         ulong hash = _staged.Complete(_folder, state.Applied);
+        _records?.StageSwitch(state);
         Mark(state, new BalanceMark((byte)(last + 1), _accounts, hash));
         _counters.Wrote(_database.Commit(isSynced: true));
         _database.ClearNow(AccountKey.Of(last, 0), AccountKey.EndOf(last));
+        _records?.DropOthers();
     }
 
     private void Mark(LedgerState state, BalanceMark mark)
@@ -168,16 +140,6 @@ internal sealed class DatabaseBalances : IBalanceStore, IDisposable
         _database.Put(StateKey.Bytes, LedgerStateCodec.Write(state));
     }
 
-    private StateImage? OpenImage()
-    {
-        IKeyValueImage image = _database.TakeImage();
-        if (DatabaseStateStore.Recover(image, _folder) is not { } state || BalanceMark.In(image, _folder) is not { } mark)
-        {
-            image.Dispose();
-            return null;
-        }
-        var opened = new StateImage(image, state, mark, _imageReader, _images);
-        _images.Add(opened);
-        return opened;
-    }
+    private ImageBalances? BalancesIn(IKeyValueReader image) =>
+        BalanceMark.In(image, _folder) is { } mark ? new ImageBalances(image, mark.Accounts, mark.Generation) : null;
 }

@@ -2,13 +2,16 @@ using System.Runtime.InteropServices;
 using Akka.Actor;
 using Aurigraph.Node.Ledger;
 using Aurigraph.Node.Ports;
+using Aurigraph.Node.Records;
 using Aurigraph.Storage.Logs;
+using Aurigraph.Storage.States.Keyed;
 using Aurigraph.Storage.States.Whole;
 
 namespace Aurigraph.Storage.States;
 
-/// <summary>The state of one node in an embedded database: the ledger state under one key, and balances in pages, account by account, or
-/// in a file. A checkpoint is one atomic write. A separate thread writes, and combines the checkpoints that wait.</summary>
+/// <summary>The state of one node in an embedded database: the ledger state under one key, a row for each record, and balances in pages,
+/// account by account, or in a file. A checkpoint is one atomic write. A separate thread writes, and combines the checkpoints that wait.
+/// </summary>
 internal sealed class DatabaseStateStore : IStateStore, IDisposable
 {
     private readonly StorePath _folder;
@@ -16,6 +19,8 @@ internal sealed class DatabaseStateStore : IStateStore, IDisposable
     private readonly bool _isSynced;
     private readonly StorageCounters _counters;
     private readonly IWriteQueue _writer;
+    private readonly StoreAccess _access;
+    private readonly DatabaseRecords? _records;
     private readonly DatabaseBalances? _balances;
     private readonly WholeCheckpointStore? _whole;
 
@@ -31,14 +36,19 @@ internal sealed class DatabaseStateStore : IStateStore, IDisposable
     {
         (_folder, _database, _isSynced, _counters) = (folder, database, settings.IsSynced, counters);
         _writer = folder.Machine.NewWriter(StoreThread.StateWriter, new GroupCommit(folder, Commit, failed, counters, settings.Disk));
+        _access = new StoreAccess(folder, database, settings, _writer, counters, failed);
         try
         {
+            if (settings.Application is { Genesis: not null } application && Recover() is null)
+                GenesisWriter.Run(_access, application);
+            if (settings.Application is { HasRecords: true, Accounts: var accounts })
+                _records = new DatabaseRecords(_access, accounts);
             if (settings.WholeAccounts is not null)
-                _whole = new WholeCheckpointStore(folder, database, settings, _writer, counters, failed);
+                _whole = new WholeCheckpointStore(_access, _records, failed);
             else
                 BalanceLayout.FromWhole(database, folder);
             if (settings.AccountsOnDisk is not null)
-                _balances = new DatabaseBalances(folder, database, settings, _writer, counters, failed);
+                _balances = new DatabaseBalances(_access, _records);
         }
         catch
         {
@@ -56,12 +66,18 @@ internal sealed class DatabaseStateStore : IStateStore, IDisposable
     /// <inheritdoc/>
     public IWholeCheckpoints? Whole => _whole;
 
+    /// <inheritdoc/>
+    public IRecordStore? Records => _records;
+
     /// <summary>The memory that the database holds; null if it does not tell.</summary>
     public StoreMemory? Memory => _database.Memory();
 
     /// <inheritdoc/>
     /// <exception cref="CorruptStoreException">The stored state is damaged.</exception>
     public LedgerState? Recover() => Recover(_database, _folder);
+
+    /// <inheritdoc cref="NodeStorage.CountRecords"/>
+    public RecordTotals CountRecords() => RecordCursor.TotalsIn(_database);
 
     /// <summary>Reads the state in a database; null if there is none.</summary>
     public static LedgerState? Recover(IKeyValueReader database, string folder)
@@ -145,11 +161,23 @@ internal sealed class DatabaseStateStore : IStateStore, IDisposable
     }
 
     /// <inheritdoc/>
+    public bool AwaitStaged(long bytes, IActorRef replyTo, object completion)
+    {
+        IAccountStaging? accounts = ((IStateStore)this).Staging;
+        if (accounts is not null)
+            accounts.WhenStaged(replyTo, completion);
+        else if (_records is not null)
+            _writer.Enqueue(new QueuedWrite(() => { }, 0, replyTo, completion));
+        return accounts is not null || _records is not null;
+    }
+
+    /// <inheritdoc/>
     public void Checkpoint(LedgerState state, AccountChanges? changes, long bytes, IActorRef replyTo, object completion) =>
-        _writer.Enqueue(new QueuedWrite(() => Stage(_database, state, changes?.Pages ?? []), bytes, replyTo, completion)
+        _writer.Enqueue(new QueuedWrite(() =>
         {
-            Kind = WriteKind.Checkpoint,
-        });
+            _records?.StageChanges();
+            Stage(_database, state, changes?.Pages ?? []);
+        }, bytes, replyTo, completion) { Kind = WriteKind.Checkpoint });
 
     /// <inheritdoc/>
     public void Restore(LedgerState state, AccountBook? accounts, long bytes, IActorRef replyTo, object completion)
@@ -159,6 +187,11 @@ internal sealed class DatabaseStateStore : IStateStore, IDisposable
         {
             _database.Clear(PageKey.First, PageKey.End);
             Stage(_database, state, pages);
+            if (_records is null)
+                return;
+            _records.StageSwitch(state);
+            _counters.Wrote(_database.Commit(isSynced: true));
+            _records.DropOthers();
         }, bytes, replyTo, completion) { Kind = WriteKind.Restore });
     }
 
@@ -168,6 +201,7 @@ internal sealed class DatabaseStateStore : IStateStore, IDisposable
         _whole?.Dispose();
         _writer.Dispose();
         _balances?.Dispose();
+        _access.Dispose();
         _database.Dispose();
     }
 

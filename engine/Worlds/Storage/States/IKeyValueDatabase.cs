@@ -14,6 +14,17 @@ public interface IKeyValueDatabase : IKeyValueReader
     /// <returns>What the lookups read from disk.</returns>
     LookupCost ReadNumbers(ReadOnlySpan<byte> keys, int keySize, Span<long> numbers, long absent);
 
+    /// <summary>Looks up whole values.</summary>
+    /// <param name="keys">The keys, in any order.</param>
+    /// <param name="values">Receives the values in the same order, with null for a missing key.</param>
+    /// <returns>What the lookups read from disk.</returns>
+    LookupCost ReadValues(ReadOnlySpan<byte[]> keys, Span<byte[]?> values)
+    {
+        for (int i = 0; i < keys.Length; i++)
+            values[i] = Get(keys[i]);
+        return default;
+    }
+
     /// <summary>Looks up one such number without ever waiting for the disk.</summary>
     /// <returns>Null unless write buffers and cache answer it. Errors are left to <see cref="ReadNumbers"/>.</returns>
     long? ReadCachedNumber(ReadOnlySpan<byte> key, long absent) => null;

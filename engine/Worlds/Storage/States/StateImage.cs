@@ -1,28 +1,33 @@
-using System.Buffers.Binary;
-using System.Runtime.InteropServices;
 using Akka.Actor;
 using Aurigraph.Node.Ledger;
 using Aurigraph.Node.Ports;
+using Aurigraph.Storage.States.Keyed;
 
 namespace Aurigraph.Storage.States;
 
 /// <summary>The state of a node at one moment, read from a snapshot of its database. One thread carries out all calls in order.</summary>
 /// <param name="image">The snapshot of the database; disposed with this image.</param>
 /// <param name="state">The ledger state in the snapshot.</param>
-/// <param name="mark">Says which rows are valid.</param>
+/// <param name="accounts">The accounts of that state; disposed with this image.</param>
 /// <param name="reader">The thread that reads.</param>
 /// <param name="open">The open images. Only that thread uses the set.</param>
-internal sealed class StateImage(IKeyValueImage image, LedgerState state, BalanceMark mark, IReadQueue reader, HashSet<StateImage> open)
-    : IStateImage
+internal sealed class StateImage(
+    IKeyValueImage image, LedgerState state, IImageAccounts accounts, IReadQueue reader, HashSet<StateImage> open) : IStateImage
 {
     private readonly byte[] _head = LedgerStateCodec.Write(state);
+    private RecordCursor? _records;
     private bool _closed;
+
+    /// <summary>The folder of the database, for errors.</summary>
+    public required string Folder { get; init; }
 
     /// <inheritdoc/>
     public LedgerState State => state;
 
     /// <inheritdoc/>
-    public long Length => _head.Length + (mark.Accounts.Count * sizeof(long));
+    public long Length => RecordsAt + state.Records.SnapshotBytes;
+
+    private long RecordsAt => _head.Length + accounts.Length;
 
     /// <inheritdoc/>
     public void Read(long offset, int length, IActorRef replyTo, Func<ReadOnlyMemory<byte>, object> completion)
@@ -46,6 +51,7 @@ internal sealed class StateImage(IKeyValueImage image, LedgerState state, Balanc
             return;
         _closed = true;
         open.Remove(this);
+        accounts.Dispose();
         image.Dispose();
     }
 
@@ -54,25 +60,18 @@ internal sealed class StateImage(IKeyValueImage image, LedgerState state, Balanc
         byte[] part = new byte[length];
         int ofHead = (int)Math.Clamp(_head.Length - offset, 0, length);
         _head.AsSpan((int)Math.Min(offset, _head.Length), ofHead).CopyTo(part);
-        if (ofHead < length)
-            CopyBalances(offset + ofHead - _head.Length, part.AsSpan(ofHead));
+        int beforeRecords = (int)Math.Clamp(RecordsAt - offset, 0, length);
+        if (ofHead < beforeRecords)
+            accounts.Read(offset + ofHead - _head.Length, part.AsSpan(ofHead..beforeRecords));
+        if (beforeRecords < length)
+            CopyRecords(offset + beforeRecords - RecordsAt, part.AsMemory(beforeRecords));
         return part;
     }
 
-    /// <summary>Copies the balances of all accounts, in order, from a byte offset on. A part may begin and end within a balance.</summary>
-    private void CopyBalances(long from, Span<byte> part)
+    private void CopyRecords(long offset, Memory<byte> part)
     {
-        long first = from / sizeof(long);
-        long end = (from + part.Length + sizeof(long) - 1) / sizeof(long);
-        long[] balances = new long[end - first];
-        Array.Fill(balances, mark.Accounts.InitialBalance);
-        image.Visit(AccountKey.Of(mark.Generation, first), AccountKey.Of(mark.Generation, end), (key, row) =>
-        {
-            balances[AccountKey.AccountOf(key) - first] = AccountRow.BalanceOf(row);
-            return true;
-        });
-        if (!BitConverter.IsLittleEndian)
-            BinaryPrimitives.ReverseEndianness(balances, balances);
-        MemoryMarshal.AsBytes(balances.AsSpan()).Slice((int)(from % sizeof(long)), part.Length).CopyTo(part);
+        _records ??= new RecordCursor(image);
+        if (!_records.TryCopy(offset, part))
+            throw new CorruptStoreException(Folder, 0, $"the state store is damaged: it lacks some of its {state.Records}");
     }
 }

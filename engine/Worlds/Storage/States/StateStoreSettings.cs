@@ -39,6 +39,9 @@ public sealed record StateStoreSettings
     /// <see cref="AccountsOnDisk"/>.</summary>
     public AccountSettings? WholeAccounts { get; init; }
 
+    /// <summary>Null if the node executes no application of a user.</summary>
+    public StoredApplication? Application { get; init; }
+
     /// <summary>How many accounts, the first by number, have a row from the first start on. The others get one when they are first written.
     /// Not negative.</summary>
     public long RowsAtStart { get; init; }

@@ -60,6 +60,8 @@ internal static class InfoEndpoint
                 ["signature_bytes"] = identity.SignatureSize,
                 ["contract_bytes"] = ContractDeployment.Room(identity.TransactionSize),
                 ["call_bytes"] = identity.Calls.BytesMax,
+                ["record_bytes"] = identity.Calls.Records.ValueBytesMax,
+                ["keys_per_call"] = identity.Calls.Records.KeysMax,
                 ["application"] = identity.Calls.Application?.Name ?? Payments.OwnName,
                 ["application_version"] = (identity.Calls.Application ?? new Payments()).Version,
                 ["nonces"] = identity.NonceRule,

@@ -15,27 +15,8 @@ internal sealed class AccountEndpoint(EndpointContext context)
 
     /// <summary>Asks the ledger for accounts that exist, for HTTP and for gRPC.</summary>
     /// <exception cref="RequestRefusedException">The node keeps no accounts, or cannot show them now.</exception>
-    public static async Task<AccountReading[]> ReadAsync(EndpointContext node, long[] accounts, CancellationToken aborted)
-    {
-        if (node.View.Accounts is not { } queries)
-            throw new RequestRefusedException(new Refusal(StatusCodes.Status421MisdirectedRequest,
-                "this node executes no transactions, so it keeps no accounts", "a validator or a business node"));
-        TaskCompletionSource<AccountReading[]?> answer = new(TaskCreationOptions.RunContinuationsAsynchronously);
-        if (queries.Ask(accounts, answer.SetResult) is { } reason)
-            throw Unavailable(reason);
-        try
-        {
-            return await answer.Task.WaitAsync(node.Settings.SubmissionTimeout, node.Settings.Clock, aborted).ConfigureAwait(false)
-                ?? throw Unavailable("the node is starting, or is loading a snapshot");
-        }
-        catch (TimeoutException)
-        {
-            throw Unavailable("the ledger of the node did not answer in time");
-        }
-    }
-
-    private static RequestRefusedException Unavailable(string error) =>
-        new(new Refusal(StatusCodes.Status503ServiceUnavailable, error, "ask again later, or ask another node"));
+    public static Task<AccountReading[]> ReadAsync(EndpointContext node, long[] accounts, CancellationToken aborted) =>
+        LedgerQuestions.AskAsync<AccountReading[]>(node, (queries, answer) => queries.Ask(accounts, answer), aborted);
 
     private async Task SendAsync(HttpContext http)
     {

@@ -30,6 +30,8 @@ internal static class TransactionReply
         WriteKnown(reply, "nonceStatus"u8, known.NonceStatus);
         WriteKnown(reply, "outcome"u8, OutcomeWords.Of(known.Result.Outcome));
         WriteKnown(reply, "earlier"u8, OutcomeWords.Of(known.Result.Earlier));
+        if (known.Result.Code != 0)
+            reply.WriteNumber("resultCode"u8, known.Result.Code);
         if (known.Index.Value > 0)
             reply.WriteNumber("logIndex"u8, known.Index.Value);
         WriteKnown(reply, "finalizedAt"u8, known.FinalizedAt is { } final ? JsonReply.Text(final) : null);

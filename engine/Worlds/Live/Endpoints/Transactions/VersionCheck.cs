@@ -1,6 +1,7 @@
 using Aurigraph.Experiment;
 using Aurigraph.Live.Endpoints.Replies;
 using Aurigraph.Live.Nodes;
+using Aurigraph.Units;
 using Microsoft.AspNetCore.Http;
 
 namespace Aurigraph.Live.Endpoints.Transactions;
@@ -13,7 +14,7 @@ internal sealed class VersionCheck(INodeView node)
     private volatile int _known;
 
     /// <summary>Null if the network takes calls.</summary>
-    public Refusal? RefusalOfCalls() => RefusalOf("calls", ProtocolVersions.WithCalls);
+    public Refusal? RefusalOfCalls() => RefusalOf("calls", PeerVersions.ForCalls(node.Identity.Calls.Records.HasRecords));
 
     /// <summary>Null if the network takes deployments that have the size of a transfer.</summary>
     public Refusal? RefusalOfContracts() => RefusalOf("contracts", ProtocolVersions.WithContracts);

@@ -27,7 +27,7 @@ public static class NetworkTerms
         ("`crypto.scheme` or `crypto.verify`", e => $"{e.Crypto.Scheme} {(IsSigned(e) ? e.Crypto.Verify.ToString() : "")}"),
         ("`seed`", e => $"{(IsSigned(e) ? e.Seed : 0)}"), // The keys of the accounts follow from it.
         ("the size of transactions", e => $"{e.Workload.TransactionSize.Bytes} {e.Crypto.SignatureSize.Bytes}"),
-        ("`workload.accounts.count`", e => $"{e.Workload.Accounts.Count}"),
+        ("`workload.accounts.count` or `workload.records`", e => $"{e.Workload.Accounts.Count}{InitialRecords(e)}"),
         ("`workload.submitTo`", e => $"{e.Workload.SubmitTo}"),
         ("`storage.nonces`", e => $"{e.Storage.Nonces}"),
         ("`storage.state`, `storage.engine` or whole checkpoints", e => $"{e.Storage.IsOnDisk} {e.Storage.WritesWholeCheckpoints}"),
@@ -48,6 +48,9 @@ public static class NetworkTerms
         }
         return digest;
     }
+
+    private static string InitialRecords(ExperimentDefinition experiment) =>
+        experiment.SetUp.Records > 0 ? FormattableString.Invariant($" {experiment.Workload.Accounts.Records}") : "";
 
     /// <summary>Describes a side with another digest, as a clause with a remedy.</summary>
     internal static string Difference(

@@ -7,7 +7,7 @@ namespace Aurigraph.Storage.States.Whole;
 
 /// <summary>Reads the file of a whole checkpoint: the <see cref="AccountSettings.Words"/> in blocks, each followed by a CRC-32C that also
 /// covers the numbers of the file and of the block. It stays readable after it was deleted. Not thread-safe.</summary>
-internal sealed class AccountFile : IDisposable
+internal sealed class AccountFile : IImageAccounts
 {
     /// <summary>Bytes of accounts in a usual block; the last one may have fewer.</summary>
     public const int BlockBytes = FrozenAccounts.PartWords * sizeof(long);
@@ -31,7 +31,7 @@ internal sealed class AccountFile : IDisposable
         _file = _path.Open(FileUse.Read);
     }
 
-    /// <summary>Bytes of accounts in the file.</summary>
+    /// <inheritdoc/>
     public long Length => _mark.Accounts.Words * sizeof(long);
 
     /// <summary>Bytes of accounts in a block of the files in a folder.</summary>
@@ -52,8 +52,7 @@ internal sealed class AccountFile : IDisposable
         _file.Uncache();
     }
 
-    /// <summary>Reads bytes of accounts from an offset on; they must lie within <see cref="Length"/>.</summary>
-    /// <exception cref="CorruptStoreException">A block is damaged.</exception>
+    /// <inheritdoc/>
     public void Read(long offset, Span<byte> part)
     {
         for (int done = 0; done < part.Length;)

@@ -3,12 +3,14 @@ using Akka.Actor;
 using Aurigraph.Node.Ledger;
 using Aurigraph.Node.Ports;
 using Aurigraph.Storage.Logs;
+using Aurigraph.Storage.States.Keyed;
 using Aurigraph.Units;
 
 namespace Aurigraph.Storage.States.Whole;
 
 /// <summary>Whole checkpoints in files beside the database of a state store. A checkpoint goes to a new file. When that is durable, one
-/// small write to the database stores the ledger state and the <see cref="WholeMark"/>. Then the old file is deleted.</summary>
+/// write to the database stores the ledger state, the <see cref="WholeMark"/> and the changed records. Then the old file is
+/// deleted.</summary>
 internal sealed class WholeCheckpointStore : IWholeCheckpoints, IDisposable
 {
     private readonly StorePath _folder;
@@ -17,42 +19,35 @@ internal sealed class WholeCheckpointStore : IWholeCheckpoints, IDisposable
     private readonly AccountSettings _accounts;
     private readonly StorageCounters _counters;
     private readonly IWriteQueue _writer;
+    private readonly StoreAccess _store;
+    private readonly DatabaseRecords? _records;
 
     // Incoming snapshots have a thread of their own, because they would pile up in memory behind a checkpoint.
     private readonly IWriteQueue _stager;
-    private readonly IReadQueue _reader;
-    private readonly HashSet<AccountFile> _openImages = [];
-
-    // Held while the checkpoint is replaced or opened, so that no image opens a deleted file.
-    private readonly Lock _gate = new();
-    private (WholeMark Mark, LedgerState State)? _current;
+    private WholeMark? _current;
     private AccountFileWriter? _staged;
     private long _lastNumber;
 
     /// <summary>Opens the checkpoints of a database.</summary>
-    /// <param name="folder">The folder of the database.</param>
-    /// <param name="database">The database.</param>
-    /// <param name="settings">Settings of the state store, with <see cref="StateStoreSettings.WholeAccounts"/>.</param>
-    /// <param name="writer">The one thread that writes to the database.</param>
-    /// <param name="counters">Counts writes and syncs.</param>
+    /// <param name="store">The database with its threads. Its settings have <see cref="StateStoreSettings.WholeAccounts"/>.</param>
+    /// <param name="records">The records that change with the accounts; null if there are none.</param>
     /// <param name="failed">Called if the store stops after an error.</param>
     /// <exception cref="StorageException">The checkpoint is damaged, or belongs to other accounts.</exception>
-    public WholeCheckpointStore(StorePath folder, IKeyValueDatabase database, StateStoreSettings settings, IWriteQueue writer,
-        StorageCounters counters, Action<Exception> failed)
+    public WholeCheckpointStore(StoreAccess store, DatabaseRecords? records, Action<Exception> failed)
     {
-        (_folder, _database, _settings, _writer, _counters) = (folder, database, settings, writer, counters);
-        _accounts = settings.WholeAccounts!;
-        if (WholeMark.In(database, folder) is { } mark)
+        (_store, _records, _accounts) = (store, records, store.Settings.WholeAccounts!);
+        (_folder, _database, _settings, _writer, _counters) = (store.Folder, store.Database, store.Settings, store.Writer, store.Counters);
+        if (WholeMark.In(_database, _folder) is { } mark)
         {
             if (!_accounts.Matches(mark.Accounts))
-                throw BalanceLayout.OfOtherAccounts(folder, mark.Accounts, _accounts);
-            _current = (mark, DatabaseStateStore.Recover(database, folder)
-                ?? throw new CorruptStoreException(folder, 0, "the state store is damaged: it has accounts, but no state"));
-            _lastNumber = mark.Number;
+                throw BalanceLayout.OfOtherAccounts(_folder, mark.Accounts, _accounts);
+            if (DatabaseStateStore.Recover(_database, _folder) is null)
+                throw new CorruptStoreException(_folder, 0, "the state store is damaged: it has accounts, but no state");
+            (_current, _lastNumber) = (mark, mark.Number);
         }
-        DeleteFiles(folder, except: _current?.Mark);
-        _stager = folder.Machine.NewWriter(StoreThread.SnapshotWriter, new GroupCommit(folder, () => { }, failed, counters, settings.Disk));
-        _reader = folder.Machine.NewReader(StoreThread.ImageReader, folder, failed, settings.Disk);
+        DeleteFiles(_folder, except: _current);
+        var commit = new GroupCommit(_folder, () => { }, failed, _counters, _settings.Disk);
+        _stager = _folder.Machine.NewWriter(StoreThread.SnapshotWriter, commit);
     }
 
     /// <summary>Deletes the files of accounts in a folder, such as those that a crash has left.</summary>
@@ -67,7 +62,7 @@ internal sealed class WholeCheckpointStore : IWholeCheckpoints, IDisposable
     /// <exception cref="CorruptStoreException">The file is damaged.</exception>
     public bool TryRead(AccountBook accounts)
     {
-        if (_current is not { Mark: var mark })
+        if (_current is not { } mark)
             return false;
         Load(mark, accounts);
         return true;
@@ -80,6 +75,7 @@ internal sealed class WholeCheckpointStore : IWholeCheckpoints, IDisposable
         long[] buffer = new long[AccountFile.BlockBytesIn(_folder) / sizeof(long)];
         while (!file.IsComplete)
             file.Append(MemoryMarshal.AsBytes(accounts.Read(buffer)));
+        _records?.StageChanges();
         SwitchTo(file.Mark, state);
     }
 
@@ -101,7 +97,12 @@ internal sealed class WholeCheckpointStore : IWholeCheckpoints, IDisposable
     }, balances.Length, null, null));
 
     /// <inheritdoc/>
-    public void WhenStaged(IActorRef replyTo, object completion) => _stager.Enqueue(new QueuedWrite(() => { }, 0, replyTo, completion));
+    /// <remarks>Records are staged by the writer of the database, so the answer must pass that thread too.</remarks>
+    public void WhenStaged(IActorRef replyTo, object completion)
+    {
+        var answer = new QueuedWrite(() => { }, 0, replyTo, completion);
+        _stager.Enqueue(_records is null ? answer : new QueuedWrite(() => _writer.Enqueue(answer), 0));
+    }
 
     /// <inheritdoc/>
     public void Restore(LedgerState state, AccountBook accounts, IActorRef replyTo, object completion) =>
@@ -116,22 +117,21 @@ internal sealed class WholeCheckpointStore : IWholeCheckpoints, IDisposable
                 Load(mark, accounts);
                 if (!accounts.IsConserved)
                     throw new InvariantException($"the balances of a snapshot add up to {accounts.Total}, not to the initial total");
+                _records?.StageSwitch(state);
                 SwitchTo(mark, state);
+                _records?.DropOthers();
             }, 0, replyTo, completion) { Kind = WriteKind.Restore });
         }, 0, null, null));
 
     /// <inheritdoc/>
     public void TakeImage(IActorRef replyTo, Func<IStateImage?, object> completion) =>
-        _reader.Enqueue(() => replyTo.Tell(completion(OpenImage()), ActorRefs.NoSender));
+        _store.TakeImage(image => WholeMark.In(image, _folder) is { } mark ? new AccountFile(_folder, mark) : null, replyTo, completion);
 
-    /// <summary>Ends the threads of this store. It may still queue a write, so the writer of the database ends afterwards.</summary>
+    /// <summary>Ends the thread of this store. It may still queue a write, so the writer of the database ends afterwards.</summary>
     public void Dispose()
     {
         _stager.Dispose();
         _staged?.Dispose();
-        _reader.Dispose();
-        foreach (AccountFile file in _openImages)
-            file.Dispose();
     }
 
     private AccountFileWriter NewFile() =>
@@ -156,23 +156,8 @@ internal sealed class WholeCheckpointStore : IWholeCheckpoints, IDisposable
         mark.Put(_database);
         DatabaseStateStore.Stage(_database, state, []);
         _counters.Wrote(_database.Commit(_settings.IsSynced));
-        lock (_gate)
-        {
-            if (_current is { Mark: var old })
-                old.PathIn(_folder).Delete();
-            _current = (mark, state);
-        }
-    }
-
-    private AccountFileImage? OpenImage()
-    {
-        lock (_gate)
-        {
-            if (_current is not var (mark, state))
-                return null;
-            var file = new AccountFile(_folder, mark);
-            _openImages.Add(file);
-            return new AccountFileImage(file, state, _reader, _openImages);
-        }
+        if (_current is { } old)
+            _store.Delete(old.PathIn(_folder));
+        _current = mark;
     }
 }

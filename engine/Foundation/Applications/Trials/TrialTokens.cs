@@ -1,9 +1,9 @@
-namespace Aurigraph.Applications;
+namespace Aurigraph.Applications.Trials;
 
 /// <summary>The application with which <c>fuzz</c> tests how nodes run a user's code. It has two versions that give different results, a
 /// kind that only the newer one knows, and calls that fail after they have changed an account.</summary>
 /// <param name="version">1 or 2.</param>
-internal sealed class TrialTokens(int version) : IApplication
+internal sealed class TrialTokens(int version) : ITrialApplication
 {
     /// <summary>Its name in scenarios.</summary>
     public const string OwnName = "trial-tokens";

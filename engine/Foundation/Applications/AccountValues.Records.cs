@@ -1,0 +1,84 @@
+using System.Text;
+using Aurigraph.Applications.Records;
+
+namespace Aurigraph.Applications;
+
+// The records of the open transaction. A value is never changed in place, so the ledger can share its arrays with any number of calls.
+public sealed partial class AccountValues
+{
+    // As with accounts, the writes come first, and a key that is named twice has its value at its first place.
+    private readonly string[] _keys = new string[2 * RecordLimits.KeysCeiling];
+    private readonly byte[]?[] _records = new byte[]?[2 * RecordLimits.KeysCeiling];
+    private readonly bool[] _isChanged = new bool[RecordLimits.KeysCeiling];
+    private RecordLimits _limits;
+    private int _writtenKeys;
+    private int _keyCount;
+
+    /// <summary>The keys of the open transaction: first its writes, then its reads.</summary>
+    internal ReadOnlySpan<string> Keys => _keys.AsSpan(0, _keyCount);
+
+    /// <summary>Their values, with null for a record that does not exist. The caller of <see cref="Open"/> fills them in.</summary>
+    internal Span<byte[]?> Records => _records.AsSpan(0, _keyCount);
+
+    /// <summary>The records that the transaction has put or deleted, each once, with null for a deletion.</summary>
+    internal IEnumerable<(string Key, byte[]? Value)> ChangedRecords => _writtenKeys == 0 ? []
+        : Enumerable.Range(0, _writtenKeys).Where(place => _isChanged[place]).Select(place => (_keys[place], _records[place]));
+
+    /// <summary>Whether a record exists.</summary>
+    /// <exception cref="InvalidOperationException">The transaction does not name the key.</exception>
+    public bool Has(string key) => _records[PlaceOf(key, _keyCount)] is not null;
+
+    /// <summary>The value of a record; empty if the record does not exist.</summary>
+    /// <exception cref="InvalidOperationException">The transaction does not name the key.</exception>
+    public ReadOnlySpan<byte> Get(string key) => _records[PlaceOf(key, _keyCount)];
+
+    /// <summary>The value of a record, read as UTF-8; null if the record does not exist.</summary>
+    /// <exception cref="InvalidOperationException">The transaction does not name the key.</exception>
+    public string? GetText(string key) => _records[PlaceOf(key, _keyCount)] is { } value ? Encoding.UTF8.GetString(value) : null;
+
+    /// <summary>Creates a record, or replaces its value. The value is copied, and may be empty.</summary>
+    /// <exception cref="InvalidOperationException">The transaction does not name the key among its writes, or the value exceeds
+    /// <see cref="IApplication.RecordBytesMax"/>.</exception>
+    public void Put(string key, ReadOnlySpan<byte> value)
+    {
+        int place = PlaceOf(key, _writtenKeys);
+        if (_limits.ProblemOf(key, value.Length) is { } problem)
+            throw Fail(problem);
+        (_records[place], _isChanged[place]) = (value.ToArray(), true);
+    }
+
+    /// <summary>The same for a text, which is stored as UTF-8.</summary>
+    /// <inheritdoc cref="Put(string, ReadOnlySpan{byte})" path="/exception"/>
+    public void Put(string key, string text) => Put(key, Encoding.UTF8.GetBytes(text));
+
+    /// <summary>Deletes a record, if it exists.</summary>
+    /// <exception cref="InvalidOperationException">The transaction does not name the key among its writes.</exception>
+    public void Delete(string key)
+    {
+        int place = PlaceOf(key, _writtenKeys);
+        (_records[place], _isChanged[place]) = (null, true);
+    }
+
+    private void OpenRecords(scoped in Transaction transaction)
+    {
+        if (_keyCount == 0 && transaction.KeyCount == 0)
+            return;
+        Records.Clear();
+        (_writtenKeys, _keyCount) = (transaction.WriteKeys.Length, transaction.KeyCount);
+        transaction.WriteKeys.CopyTo(_keys);
+        transaction.ReadKeys.CopyTo(_keys.AsSpan(_writtenKeys));
+        _isChanged.AsSpan(0, _writtenKeys).Clear();
+    }
+
+    private void RequireValidKeys(IApplication application, scoped in Transaction transaction)
+    {
+        if (_keyCount == 0)
+            return;
+        _limits = RecordLimits.Of(application);
+        if (_limits.ProblemOf(transaction) is { } problem)
+            throw Fail(problem);
+    }
+
+    private int PlaceOf(string key, int among) => Array.IndexOf(_keys, key, 0, among) is >= 0 and int place ? place
+        : throw Fail($"The transaction does not name the key {RecordKeys.Quoted(key)}{(among < _keyCount ? " among its writes" : "")}.");
+}

@@ -1,0 +1,20 @@
+using Aurigraph.Applications;
+using Aurigraph.Units;
+
+namespace Aurigraph.Experiment;
+
+/// <summary>Prepares the drafts from which an application makes a load.</summary>
+public static class LoadDrafts
+{
+    /// <summary>A draft that draws accounts and records by their popularity.</summary>
+    public static TransactionDraft For(Accounts accounts, SeededGenerator draws)
+    {
+        AccountDraw? records = null;
+        long NextRecord() => (records ??= new AccountDraw(accounts with { Count = accounts.Records }, draws.Derive("records"))).Next();
+        return new TransactionDraft(draws, new AccountDraw(accounts, draws.Derive("accounts")).Next, accounts.Count)
+        {
+            RecordCount = accounts.Records,
+            RecordDraw = accounts.Records > 0 ? NextRecord : null,
+        };
+    }
+}
