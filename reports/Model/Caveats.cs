@@ -40,7 +40,8 @@ public sealed class Caveats
     /// <summary>For projections of these scenarios.</summary>
     public static Caveats Of(params IEnumerable<ExperimentDefinition> scenarios) =>
         Joined(scenarios.Select(scenario => new Caveats(
-            StandIn.Of(scenario.Costs.Software, scenario.Costs.FailedCheck, isLive: false), Guess(scenario.Costs.ApplicationGuess))
+            StandIn.Of(scenario.Costs.Software, scenario.Costs.FailedCheck, isLive: false),
+            [.. Guess(scenario.Costs.ApplicationGuess), .. Records(scenario.RecordsCaveat())])
         {
             Application = NamedApplication.Of(scenario),
         }));
@@ -134,6 +135,8 @@ public sealed class Caveats
     internal string Scope(string ofOwnNode) => string.Join(' ', IsOfOtherSoftware ? Sentences : Sentences.Prepend(ofOwnNode));
 
     private static Caveat[] Guess(string? text) => text is null ? [] : [new Caveat(GuessName, text)];
+
+    private static Caveat[] Records(string? text) => text is null ? [] : [new Caveat("records", text)];
 
     private static Caveat[] Scale(double slowdown, string meaning) =>
         slowdown == 1 ? [] : [new Caveat("scale", meaning) { Title = "This is a scale model." }];

@@ -34,7 +34,8 @@ public sealed class InitialState
     }
 
     /// <summary>Creates a record, or replaces its value.</summary>
-    /// <exception cref="ArgumentException">The key is not valid, or the value exceeds <see cref="IApplication.RecordBytesMax"/>.</exception>
+    /// <exception cref="ArgumentException">The key is not valid, or the value exceeds <see cref="IApplication.RecordBytesMax"/>.
+    /// </exception>
     public void Put(string key, ReadOnlySpan<byte> value)
     {
         RecordKeys.Require(key);

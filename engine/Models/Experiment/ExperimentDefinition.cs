@@ -149,6 +149,12 @@ public sealed record ExperimentDefinition
     /// <summary>Whether nodes that execute transactions look up accounts or records on disk, and so need their cache.</summary>
     public bool LooksUpState() => Storage.IsOnDisk || RecordLimits().HasRecords;
 
+    /// <summary>What projections leave out because the application has records, as whole sentences; null if it has none.</summary>
+    public string? RecordsCaveat() => !RecordLimits().HasRecords ? null
+        : "Projections count each record that a call names as one account. They leave out the size, the number and the growth of "
+            + "records, so they can be far too optimistic about disks, memory and snapshots. Measure with `run --live`, and set "
+            + "`workload.records.existing` to the size that you expect.";
+
     /// <summary>The protocol version that the network must use before it takes the calls of the load.</summary>
     public int VersionForCalls() => PeerVersions.ForCalls(RecordLimits().HasRecords);
 

@@ -6,7 +6,9 @@ namespace Bank;
 /// Isolation", ICDE 2008. Each customer has a savings and a checking account, and five kinds of transactions are equally frequent.
 /// <para>Here, customers have numbers instead of names: customer N owns the accounts 2N and 2N + 1. The scenario's
 /// <c>workload.accounts.skew</c> decides which customers are popular. The benchmark has no permissions, so anyone may sign any
-/// transaction.</para></summary>
+/// transaction.</para>
+/// <para>H-Store, BenchBase and Blockbench add a sixth kind, SendPayment, so their figures cannot be compared with those of this
+/// sample.</para></summary>
 public sealed class SmallBank : IApplication
 {
     private const int Balance = 0, DepositChecking = 1, TransactSaving = 2, Amalgamate = 3, WriteCheck = 4;
@@ -55,7 +57,7 @@ public sealed class SmallBank : IApplication
     // A client can name any accounts, so each case checks that they fit its kind.
     public bool Execute(Transaction transaction, AccountValues values) => transaction switch
     {
-        // A transaction returns nothing to its client, so Balance only makes each node read both accounts.
+        // A transaction cannot return a balance to its client, so Balance only makes each node read both accounts.
         { Kind: Balance, Writes: [], Reads: [int savings, int checking] } when ArePair(savings, checking) => true,
         { Kind: DepositChecking, Writes: [int checking] } when IsChecking(checking) => Deposit(values, checking, transaction.Number(0)),
         { Kind: TransactSaving, Writes: [int savings] } when !IsChecking(savings) => Save(values, savings, transaction.Number(0)),

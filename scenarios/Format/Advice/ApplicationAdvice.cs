@@ -20,6 +20,7 @@ internal static class ApplicationAdvice
         if (experiment is not { Application: not null, Workload.Mix: { } mix })
             return;
         warnings.When(experiment.Costs.ApplicationGuess is not null, "costs.application-guessed", experiment.Costs.ApplicationGuess ?? "");
+        warnings.When(experiment.RecordsCaveat() is not null, "application.records", experiment.RecordsCaveat() ?? "");
         warnings.When(hosted.Doubts.Count > 0, "application.unrepeatable", string.Join(' ', hosted.Doubts));
         string[] unseen = [.. mix.Kinds.Where(kind => kind.Share == 0).Select(kind => kind.Name)];
         warnings.When(unseen.Length > 0, "application.rare-kind",

@@ -61,6 +61,7 @@ internal static class KeyPlaces
         ("simulation.irregular", null, FullDetail),
         ("simulation.segmentSize", null, FullDetail),
         ("workload.mix[].", null, ["workload.mix=[ { name: a, share: 100% } ]", "workload.transactionSize=300B"]),
+        ("workload.records", null, ["application=trial-records", "workload.records={ existing: 5 }"]),
         ("workload.retry.", null, ["workload.retry={ after: 10ms, max: 2 }", Fault("pause: business-1")]),
         ("workload.operations.", null, ["workload.operations={ model: key-value }"]),
         ("faults[].until", null, ["faults=[{ from: 300ms, every: 200ms, pause: validator-1, for: 50ms }]"]),

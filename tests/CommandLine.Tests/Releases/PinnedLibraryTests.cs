@@ -11,8 +11,8 @@ public sealed class PinnedLibraryTests
         PinnedApi.Check(typeof(AurigraphSim).Assembly, "tests/CommandLine.Tests/Releases/library.txt");
 
     [Fact]
-    public void The_package_promises_five_types() => Assert.Equal(
-        ["AccountValues", "AurigraphSim", "IApplication", "Transaction", "TransactionDraft"],
+    public void The_package_promises_six_types() => Assert.Equal(
+        ["AccountValues", "AurigraphSim", "IApplication", "InitialState", "Transaction", "TransactionDraft"],
         ApiSurface.Of(typeof(AurigraphSim).Assembly).Select(entry => entry.Split(':')[0].Split('.')[^1]).Distinct()
             .Order(StringComparer.Ordinal));
 }

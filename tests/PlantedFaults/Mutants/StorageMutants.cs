@@ -49,6 +49,11 @@ internal static class StorageMutants
             + "            var folder = new DataFolder(path, found, held, time);"),
         Of("a log may lose its oldest segment with all its entries", "Logs/LogContents.cs", "if (_lastBeforeFirstSegment > BeginIndex)",
             "if (_lastBeforeFirstSegment > BeginIndex && _visited < 0)"),
+        Of("a deleted record stays on disk", "States/Keyed/DatabaseRecords.cs",
+            "Database.Remove(RecordKey.Of(_generation, keys[i]));", "{ }"),
+        Of("records are written before the file of their whole checkpoint", "States/Whole/WholeCheckpointStore.cs",
+            "using AccountFileWriter file = NewFile();",
+            "_records?.StageChanges(); _database.Commit(true); using AccountFileWriter file = NewFile();"),
         Of("an archive ages by the time of day", "Archives/ArchiveRetention.cs",
             "archive.AgeAsync(TakePassed);", "archive.AgeAsync(() => step > TimeSpan.Zero ? TakePassed() + step : TakePassed());"),
     ];

@@ -1,3 +1,5 @@
+using Aurigraph.Units;
+
 namespace Aurigraph.Simulation.Tests.World;
 
 public sealed class PeerProtocolsTests
@@ -31,7 +33,7 @@ public sealed class PeerProtocolsTests
 
         string log = LogOf(Full + $"live: {{ protocolVersion: 4 }}\nfaults: [ {string.Join(", ", faults)} ]");
 
-        Assert.Equal(isUsed, log.Contains("all nodes speak protocol version 6", StringComparison.Ordinal));
+        Assert.Equal(isUsed, log.Contains($"all nodes speak protocol version {PeerVersions.Newest}", StringComparison.Ordinal));
     }
 
     [Fact]

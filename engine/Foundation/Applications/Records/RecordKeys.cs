@@ -22,8 +22,8 @@ public static class RecordKeys
     /// <summary>A key for a message: in quotes, shortened, and without control characters.</summary>
     public static string Quoted(string? key) => $"\"{PrintableText.Short(key ?? "", ShownLengthMax)}\"";
 
-    /// <summary>Lists accounts, and a negative number for each key, so that conflicts can be found among numbers alone. Two keys that happen
-    /// to share a number only wait for each other.</summary>
+    /// <summary>Lists accounts, and a negative number for each key, so that conflicts can be found among numbers alone. Two keys that
+    /// happen to share a number only wait for each other.</summary>
     internal static ReadOnlySpan<int> WithAccounts(ReadOnlySpan<int> accounts, ReadOnlySpan<string> keys)
     {
         if (keys.IsEmpty)

@@ -27,7 +27,8 @@ public readonly record struct RecordLimits(int ValueBytesMax, int KeysMax)
     public int BatchCallsMax => HasRecords ? (int)Math.Max(1, BatchBytesMax / CallBytesMax) : int.MaxValue;
 
     /// <summary>The limits of one version.</summary>
-    public static RecordLimits Of(IApplication version) => version.RecordBytesMax is > 0 and int bytes ? new(bytes, version.KeysMax) : default;
+    public static RecordLimits Of(IApplication version) =>
+        version.RecordBytesMax is > 0 and int bytes ? new(bytes, version.KeysMax) : default;
 
     /// <summary>The highest limits of an application and its earlier versions; none for null.</summary>
     public static RecordLimits OfAllVersions(IApplication? application)

@@ -54,7 +54,14 @@ internal sealed class TrialRecords : ITrialApplication
     /// <inheritdoc/>
     public void Generate(TransactionDraft draft)
     {
-        Kind kind = draft.NextNumber(12) switch { 0 => Kind.Stray, 1 => Kind.Read, < 4 => Kind.Delete, < 6 => Kind.Create, _ => Kind.Change };
+        Kind kind = draft.NextNumber(12) switch
+        {
+            0 => Kind.Stray,
+            1 => Kind.Read,
+            < 4 => Kind.Delete,
+            < 6 => Kind.Create,
+            _ => Kind.Change,
+        };
         draft.Kind = (int)kind;
         if (kind == Kind.Delete)
             draft.Signer = 0;

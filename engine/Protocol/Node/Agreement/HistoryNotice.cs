@@ -13,8 +13,8 @@ public readonly record struct HistoryNotice(LedgerPoint Head, LedgerPoint Echo)
     /// <summary>The number of the sender's ledger, whatever its role; 0 if it knows none.</summary>
     public long Ledger { get; init; }
 
-    /// <summary>The commit index of a sender that leads and has committed an entry of its term; otherwise 0. No node of its history has
-    /// applied more, unless there is a newer leader.</summary>
+    /// <summary>The commit index of a sender that leads, has committed an entry of its term, and reaches most voters; otherwise 0. No node
+    /// of its history has applied more, unless there is a newer leader.</summary>
     public LogIndex LeaderCommit { get; init; }
 
     /// <summary>Whether the sender waits for a comparison with the receiver.</summary>

@@ -157,7 +157,7 @@ internal sealed class HistoryRules(NodeId self, int validators, LedgerTrail trai
         return new HistoryNotice(QuestionFor(node) ?? trail.Head, echo)
         {
             Ledger = trail.Ledger,
-            LeaderCommit = LeaderCommit,
+            LeaderCommit = MayHaveQuorum() ? LeaderCommit : LogIndex.Zero,
             Asks = Asks(node),
             IsApart = Apart is not null,
         };
@@ -167,6 +167,15 @@ internal sealed class HistoryRules(NodeId self, int validators, LedgerTrail trai
     public bool IsAskedBy(NodeId node) => _peers.GetValueOrDefault(node)?.Notice is { Asks: true };
 
     private static bool IsCompared(Peer peer) => !peer.Compares || peer.ComparedAt >= peer.Needed;
+
+    /// <summary>Whether most voters could still be following this leader. Without <c>consensus.checkQuorum</c>, a deposed leader never
+    /// steps down by itself, and its claim would silence the very voters that could replace it.</summary>
+    private bool MayHaveQuorum()
+    {
+        bool MayFollow(NodeId voter) => voter == self
+            || (_peers.GetValueOrDefault(voter) is { IsReachable: true } peer && !(peer.Notice?.Head.Index > LeaderCommit));
+        return Voters.Count == 0 || Voters.Count(MayFollow) > Voters.Count / 2;
+    }
 
     private bool Asks(NodeId node) => node.Role == NodeRole.Validator && _peers.GetValueOrDefault(node) is { Compares: true } peer
         && (Foreign is null ? !Differs(peer) && !(IsCompared(peer) && IsConfirmed) : QuestionFor(node) is not null);

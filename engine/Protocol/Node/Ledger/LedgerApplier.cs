@@ -59,7 +59,8 @@ internal sealed class LedgerApplier(NodeSettings settings, NodePorts ports, IAct
     private LedgerBacklog Backlog => field ??= new LedgerBacklog(LookUp, settings.Slowdown)
     {
         GroupTransactionsMax = Math.Min(
-            settings.Constants.Of(NodeConstant.LookupGroupTransactions, CommittedStream.GroupTransactionsMax), settings.Records.BatchCallsMax),
+            settings.Constants.Of(NodeConstant.LookupGroupTransactions, CommittedStream.GroupTransactionsMax),
+            settings.Records.BatchCallsMax),
     };
 
     /// <summary>The hash of all balances and records; null if the node keeps no accounts.</summary>

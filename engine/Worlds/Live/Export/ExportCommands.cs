@@ -28,7 +28,8 @@ internal static class ExportCommands
     /// one waited for the lock.</summary>
     public static async Task<bool> HasTableAsync(this NpgsqlConnection connection, string name, CancellationToken stop) =>
         await connection.ReadAsync(
-            "SELECT 1 FROM pg_tables WHERE tablename = $1 AND schemaname = ANY (current_schemas(false))", [name], _ => true, stop) is not [];
+            "SELECT 1 FROM pg_tables WHERE tablename = $1 AND schemaname = ANY (current_schemas(false))", [name], _ => true, stop)
+        is not [];
 
     /// <summary>Creates a command, which the caller disposes of.</summary>
     public static NpgsqlCommand Of(NpgsqlConnection connection, string sql, object[] values)

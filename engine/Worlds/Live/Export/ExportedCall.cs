@@ -24,6 +24,6 @@ internal static class ExportedCall
         ];
     }
 
-    /// <summary>PostgreSQL cannot store NUL in a text. A key with one has made its call invalid, but the call still needs its row.</summary>
+    /// <summary>PostgreSQL cannot store NUL in a text. A key with one has made its call invalid, but the call still needs a row.</summary>
     private static string[] Storable(ReadOnlySpan<string> keys) => [.. keys.ToArray().Select(key => key.Replace('\0', '\uFFFD'))];
 }

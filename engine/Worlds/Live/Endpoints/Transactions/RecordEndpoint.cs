@@ -33,7 +33,7 @@ internal sealed class RecordEndpoint(EndpointContext context)
     private async Task SendAsync(HttpContext http)
     {
         if (http.Request.Query[Field] is not [{ } key])
-            throw TransactionBytes.Wrong(Field, "it is missing or repeated", "one percent-encoded key, as in /api/v11/records?key=asset%2F7");
+            throw TransactionBytes.Wrong(Field, "it is missing or repeated", "one percent-encoded key, as in ?key=asset%2F7");
         RecordReading reading = await ReadAsync(context, key, http.RequestAborted).ConfigureAwait(false);
         JsonObject reply = new() { [Field] = key, ["exists"] = reading.Value is not null };
         if (reading.Value is { } value)

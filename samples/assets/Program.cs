@@ -1,0 +1,4 @@
+using Assets;
+using Aurigraph.Sim;
+
+return await AurigraphSim.RunAsync(args, new AssetRegistry());
