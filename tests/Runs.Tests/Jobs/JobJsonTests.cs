@@ -1,4 +1,5 @@
 using System.Text.Json;
+using Assets;
 using Aurigraph.Experiment;
 using Aurigraph.Experiment.Faults;
 using Aurigraph.Measurement;
@@ -6,6 +7,7 @@ using Aurigraph.Reports.Summary;
 using Aurigraph.Runs.Jobs;
 using Aurigraph.Scenarios;
 using Aurigraph.Scenarios.Hosting;
+using Bank;
 
 namespace Aurigraph.Runs.Tests.Jobs;
 
@@ -19,7 +21,7 @@ public sealed class JobJsonTests
     [Theory]
     [MemberData(nameof(Scenarios))]
     public void An_experiment_reaches_a_worker_unchanged_as_JSON_and_as_a_resolved_scenario(string name) =>
-        HostedApplication.Of(new Bank.SmallBank()).During(() =>
+        HostedApplication.Of(name.Contains("assets", StringComparison.Ordinal) ? new AssetRegistry() : new SmallBank()).During(() =>
         {
             ReachesAWorker(name);
             return true;

@@ -39,7 +39,8 @@ public sealed class ScenarioDrawsTests
     public static TheoryData<string> Scenarios =>
     [
         .. Catalog.BuiltIn.Scenarios().Select(s => s.Name),
-        .. RepositoryFolder.Files("samples", "*.yaml").Where(f => f.Split('/')[1] is not ("sweeps" or "scale" or "smallbank" or "testing")),
+        .. RepositoryFolder.Files("samples", "*.yaml")
+            .Where(f => f.Split('/')[1] is not ("sweeps" or "scale" or "assets" or "smallbank" or "testing")),
     ];
 
     [Theory]

@@ -59,12 +59,14 @@ public sealed class RecordNetworkTests : IDisposable
         // A checkpoint takes a moment, so the node starts anew until the log no longer has the first entries for it.
         await nodes.UntilAsync(async () => await CallAsync(nodes, Delete, 1, "none", []) == "uncovered 2" && await GetsSnapshotAsync(nodes),
             "a new node gets a snapshot");
+        // A node reports the hash of its balances only once it has executed an entry itself.
+        Assert.Equal("applied", await CallAsync(nodes, Delete, signer: 3, "asset/3", []));
         await nodes.UntilAsync(async () => await HashAsync(nodes, Second) == await HashAsync(nodes, Validator), "the hashes are equal");
 
         JsonNode asset = JsonNode.Parse((string)(await ReadAsync(nodes, Second, Key))["text"]!)!;
         Assert.Equal((9, "<b>"), ((int)asset["owner"]!, (string?)asset["description"]));
         Assert.False((bool)(await ReadAsync(nodes, Second, "asset/7"))["exists"]!);
-        Assert.Equal(HttpStatusCode.BadRequest, await nodes.StatusOfAsync(Second, "/api/v11/records?key="));
+        Assert.Equal(HttpStatusCode.BadRequest, await nodes.StatusOfAsync(Second, "/api/v11/records"));
         using var grpc = new GrpcClient(grpcPort);
         Assert.StartsWith("{\"owner\":8,", (await grpc.Calls.GetRecordAsync(new() { Key = "asset/8" })).Value.ToStringUtf8(),
             StringComparison.Ordinal);
@@ -111,8 +113,10 @@ public sealed class RecordNetworkTests : IDisposable
     private static async Task<string?> HashAsync(RunningNodes nodes, NodeId node) =>
         (string?)(await nodes.GetAsync(node, "/api/v11/state/hash"))["balancesHash"];
 
-    private static Task<JsonNode> ReadAsync(RunningNodes nodes, NodeId node, string key) =>
-        nodes.GetAsync(node, $"/api/v11/records?key={Uri.EscapeDataString(key)}");
+    private static Uri At(RunningNodes nodes, NodeId node, string path) => new($"http://127.0.0.1:{nodes.Addresses.Http(node).Port}{path}");
+
+    private async Task<JsonNode> ReadAsync(RunningNodes nodes, NodeId node, string key) =>
+        JsonNode.Parse(await _client.GetStringAsync(At(nodes, node, $"/api/v11/records?key={Uri.EscapeDataString(key)}")))!;
 
     private async Task<RunningNodes> StartAsync(params string[] settings)
     {
@@ -130,8 +134,7 @@ public sealed class RecordNetworkTests : IDisposable
         var call = new Transaction { Kind = kind, Signer = signer, WriteKeys = new[] { key }, Data = data };
         byte[] raw = new byte[CallLimits.SizeOf(call)];
         Call.Write(raw, call, ++_nonce);
-        var address = new Uri($"http://127.0.0.1:{nodes.Addresses.Http(First).Port}/api/v11/transactions");
-        using HttpResponseMessage reply = await _client.PostAsJsonAsync(address, new { raw });
+        using HttpResponseMessage reply = await _client.PostAsJsonAsync(At(nodes, First, "/api/v11/transactions"), new { raw });
         string path = reply.EnsureSuccessStatusCode().Headers.Location!.OriginalString;
         await nodes.UntilAsync(async () => (await nodes.GetAsync(First, path))["outcome"] is not null, "the call is executed");
         JsonNode status = await nodes.GetAsync(First, path);
