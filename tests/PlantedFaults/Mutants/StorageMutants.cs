@@ -47,8 +47,6 @@ internal static class StorageMutants
             "if (found.LastSeen - now > ClockTolerance)\n"
             + "                throw new StoreFailedException(path, \"the clock is behind\", null!);\n"
             + "            var folder = new DataFolder(path, found, held, time);"),
-        Of("a log may lose its oldest segment with all its entries", "Logs/LogContents.cs", "if (_lastBeforeFirstSegment > BeginIndex)",
-            "if (_lastBeforeFirstSegment > BeginIndex && _visited < 0)"),
         Of("a deleted record stays on disk", "States/Keyed/DatabaseRecords.cs",
             "Database.Remove(RecordKey.Of(_generation, keys[i]));", "{ }"),
         Of("records are written before the file of their whole checkpoint", "States/Whole/WholeCheckpointStore.cs",

@@ -26,6 +26,7 @@ internal sealed class EndpointContext : IDisposable
         Traces = new SubmissionTraces(view.Id);
         Gate = new ConnectionGate(settings.ConcurrentConnectionsMax, DescriptorReserve.OfProcess, Refusals);
         Intake = new TransactionIntake(this);
+        RecordReplies = new RecordReplies(view.Identity.Calls.Records);
         Closing = _closing.Token;
         _sampling = settings.Clock.CreateTimer(_ => Sample(), null, TimeSpan.Zero, SampleInterval);
     }
@@ -45,6 +46,9 @@ internal sealed class EndpointContext : IDisposable
 
     /// <summary>Limits the connections of all ports together.</summary>
     public ConnectionGate Gate { get; }
+
+    /// <summary>Limits the replies with records on all ports together.</summary>
+    public RecordReplies RecordReplies { get; }
 
     /// <summary>Submits transactions and finds their status.</summary>
     public TransactionIntake Intake { get; }

@@ -46,7 +46,7 @@ internal sealed class TransactionService(EndpointContext node) : V11.Transaction
     /// <inheritdoc/>
     public override Task<RecordReply> GetRecord(RecordRequest request, ServerCallContext context) => AnswerAsync(context, async () =>
     {
-        RecordReading reading = await RecordEndpoint.ReadAsync(node, request.Key, context.CancellationToken).ConfigureAwait(false);
+        RecordReading reading = await RecordEndpoint.ReadAsync(node, request.Key, context.GetHttpContext()).ConfigureAwait(false);
         RecordReply reply = new() { LastApplied = (ulong)reading.Applied.Value };
         if (reading.Value is { } value)
             reply.Value = ByteString.CopyFrom(value.Span);

@@ -75,6 +75,21 @@ public sealed class RecordNetworkTests : IDisposable
         Assert.Empty(NodeVerification.Run(nodes.Experiment, Second, nodes.FolderOf(Second)).Damage);
     }
 
+    [Fact]
+    public async Task Each_reply_gives_back_its_room()
+    {
+        const int RepliesThatFit = (8 << 20) / 2_048;
+        int grpcPort = FreePorts.Find(4)!.Value;
+        await using RunningNodes nodes = await StartAsync($"live.grpcPort={grpcPort}");
+        using var grpc = new GrpcClient(grpcPort);
+
+        for (int i = 0; i <= RepliesThatFit; i++)
+        {
+            Assert.True((bool)(await ReadAsync(nodes, First, "asset/1"))["exists"]!);
+            Assert.True((await grpc.Calls.GetRecordAsync(new() { Key = "asset/1" })).HasValue);
+        }
+    }
+
     [Requires(Need.Postgres)]
     public async Task The_export_has_the_calls_and_records_of_the_ledger()
     {

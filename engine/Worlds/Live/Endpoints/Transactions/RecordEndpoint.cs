@@ -20,21 +20,22 @@ internal sealed class RecordEndpoint(EndpointContext context)
 
     /// <summary>Asks the ledger for a record, for HTTP and for gRPC.</summary>
     /// <exception cref="RequestRefusedException">The key is not valid, or the node keeps no records or cannot show them now.</exception>
-    public static Task<RecordReading> ReadAsync(EndpointContext node, string key, CancellationToken aborted)
+    public static Task<RecordReading> ReadAsync(EndpointContext node, string key, HttpContext http)
     {
         if (!RecordKeys.IsValid(key))
             throw TransactionBytes.Wrong(Field, "this is not a key", RecordKeys.Rule);
         if (!node.View.Identity.Calls.Records.HasRecords)
             throw new RequestRefusedException(
                 new Refusal(StatusCodes.Status404NotFound, "this network keeps no records", "a network whose application has records"));
-        return LedgerQuestions.AskAsync<RecordReading>(node, (queries, answer) => queries.AskForRecord(key, answer), aborted);
+        http.Response.RegisterForDispose(node.RecordReplies.Open());
+        return LedgerQuestions.AskAsync<RecordReading>(node, (queries, answer) => queries.AskForRecord(key, answer), http.RequestAborted);
     }
 
     private async Task SendAsync(HttpContext http)
     {
         if (http.Request.Query[Field] is not [{ } key])
             throw TransactionBytes.Wrong(Field, "it is missing or repeated", "one percent-encoded key, as in ?key=asset%2F7");
-        RecordReading reading = await ReadAsync(context, key, http.RequestAborted).ConfigureAwait(false);
+        RecordReading reading = await ReadAsync(context, key, http).ConfigureAwait(false);
         JsonObject reply = new() { [Field] = key, ["exists"] = reading.Value is not null };
         if (reading.Value is { } value)
         {
