@@ -48,7 +48,7 @@ public sealed class AssetRegistry : IApplication
     public bool Execute(Transaction transaction, AccountValues values)
     {
         string key = transaction.WriteKeys[0];
-        Asset? asset = Asset.In(values, key);
+        var asset = Asset.In(values, key);
         values.ResultCode = transaction.Kind == Create ? (asset is null ? 0 : AlreadyExists)
             : asset is null ? NotFound
             : asset.Owner == transaction.Signer ? 0 : NotOwner;

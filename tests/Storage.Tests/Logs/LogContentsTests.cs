@@ -1,3 +1,6 @@
+using Aurigraph.Consensus.Log;
+using Aurigraph.Consensus.Membership;
+using Aurigraph.Consensus.Snapshots;
 using Aurigraph.Storage.Logs;
 using Aurigraph.Storage.Records;
 using Aurigraph.Units;
