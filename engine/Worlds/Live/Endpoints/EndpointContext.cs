@@ -26,7 +26,6 @@ internal sealed class EndpointContext : IDisposable
         Traces = new SubmissionTraces(view.Id);
         Gate = new ConnectionGate(settings.ConcurrentConnectionsMax, DescriptorReserve.OfProcess, Refusals);
         Intake = new TransactionIntake(this);
-        RecordReplies = new RecordReplies(view.Identity.Calls.Records);
         Closing = _closing.Token;
         _sampling = settings.Clock.CreateTimer(_ => Sample(), null, TimeSpan.Zero, SampleInterval);
     }
@@ -48,7 +47,7 @@ internal sealed class EndpointContext : IDisposable
     public ConnectionGate Gate { get; }
 
     /// <summary>Limits the replies with records on all ports together.</summary>
-    public RecordReplies RecordReplies { get; }
+    public RecordReplies RecordReplies { get; } = new();
 
     /// <summary>Submits transactions and finds their status.</summary>
     public TransactionIntake Intake { get; }

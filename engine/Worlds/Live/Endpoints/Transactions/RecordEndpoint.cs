@@ -27,7 +27,7 @@ internal sealed class RecordEndpoint(EndpointContext context)
         if (!node.View.Identity.Calls.Records.HasRecords)
             throw new RequestRefusedException(
                 new Refusal(StatusCodes.Status404NotFound, "this network keeps no records", "a network whose application has records"));
-        http.Response.RegisterForDispose(node.RecordReplies.Open());
+        http.Response.RegisterForDispose(node.RecordReplies.Open(node.View.Identity.Calls.Records));
         return LedgerQuestions.AskAsync<RecordReading>(node, (queries, answer) => queries.AskForRecord(key, answer), http.RequestAborted);
     }
 
