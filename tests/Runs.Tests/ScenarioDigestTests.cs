@@ -22,7 +22,7 @@ public sealed class ScenarioDigestTests
     [InlineData("crypto.verify=every-validator", "`crypto.scheme` or `crypto.verify`")]
     [InlineData("seed=7", "`seed`")]
     [InlineData("workload.transactionSize=300B", "the size of transactions")]
-    [InlineData("workload.accounts.count=2M", "`workload.accounts.count`")]
+    [InlineData("workload.accounts.count=2M", "`workload.accounts.count` or `workload.records`")]
     [InlineData("storage.state=memory", "`storage.state`, `storage.engine` or whole checkpoints")]
     [InlineData("live.slowdown=2", "the slowdown")]
     public void A_setting_that_must_be_equal_is_named(string change, string name) => Assert.Contains(

@@ -52,6 +52,8 @@ public sealed class DocumentedDefaultTests : IDisposable
         ["costs.stateBytesPerTransaction: from `base`, else the size of the accounts"] = "250B",
         ["costs.verifySignature: from `base`"] = $"{{ ed25519: {ReferenceCost("ed25519")} }}",
         ["costs.application.factor: from `base`, else 1"] = "1",
+        ["costs.application.kinds[].declined: 0%"] = "0%",
+        ["workload.records: 1,000 records, if the application has any"] = "{ existing: 1000 }",
         ["workload.mix[].size: `workload.transactionSize`"] = "300B",
         ["execution: the program's version executes every call"] = "{ earlierVersions: [], skippedCalls: [] }",
         ["COST.uncertainty: none"] = "0%",

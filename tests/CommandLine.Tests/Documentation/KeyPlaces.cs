@@ -10,6 +10,7 @@ internal static class KeyPlaces
     private const string Volume = "deployment.containers[0].volume={}";
     private const string Ends = "from: validator-1, to: validator-2";
     private const string Disk = "costs={ diskBandwidth: 7MB/s, diskSyncLatency: 3ms }";
+    private const string ApplicationCosts = "costs={ application: { name: a, version: 1, kinds: [ { name: k, cpu: 1us } ] } }";
 
     private static readonly string[] FullDetail = ["simulation.detail=full", "workload.accounts.count=1K"];
 
@@ -44,7 +45,8 @@ internal static class KeyPlaces
         ("costs.diskReadBandwidth", null, [Disk]),
         ("costs.diskBandwidth", null, ["costs={ diskReadBandwidth: 7MB/s }"]),
         ("costs.stateBytesPerTransaction", null, ["costs={}", "storage.writeBuffer=16KB"]),
-        ("costs.application.factor", null, ["costs={ application: { name: a, version: 1, kinds: [ { name: k, cpu: 1us } ] } }"]),
+        ("costs.application.factor", null, [ApplicationCosts]),
+        ("costs.application.kinds[].", null, [ApplicationCosts]),
         ("costs.kernel.", null, ["costs={ kernel: {} }"]),
         ("costs.", null, ["costs={}"]),
         ("COST.", "costs.hashConstant.", ["costs={ hashConstant: { value: 1us } }"]),
@@ -61,7 +63,7 @@ internal static class KeyPlaces
         ("simulation.irregular", null, FullDetail),
         ("simulation.segmentSize", null, FullDetail),
         ("workload.mix[].", null, ["workload.mix=[ { name: a, share: 100% } ]", "workload.transactionSize=300B"]),
-        ("workload.records", null, ["application=trial-records", "workload.records={ existing: 5 }"]),
+        ("workload.records", null, ["application=trial-records"]),
         ("workload.retry.", null, ["workload.retry={ after: 10ms, max: 2 }", Fault("pause: business-1")]),
         ("workload.operations.", null, ["workload.operations={ model: key-value }"]),
         ("faults[].until", null, ["faults=[{ from: 300ms, every: 200ms, pause: validator-1, for: 50ms }]"]),
