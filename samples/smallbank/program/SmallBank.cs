@@ -7,8 +7,8 @@ namespace Bank;
 /// <para>Here, customers have numbers instead of names: customer N owns the accounts 2N and 2N + 1. The scenario's
 /// <c>workload.accounts.skew</c> decides which customers are popular. The benchmark has no permissions, so anyone may sign any
 /// transaction.</para>
-/// <para>H-Store, BenchBase and Blockbench add a sixth kind, SendPayment, so their figures cannot be compared with those of this
-/// sample.</para></summary>
+/// <para>H-Store, BenchBase and Blockbench add a sixth kind, SendPayment, so their figures cannot be compared with this
+/// sample's.</para></summary>
 public sealed class SmallBank : IApplication
 {
     private const int Balance = 0, DepositChecking = 1, TransactSaving = 2, Amalgamate = 3, WriteCheck = 4;

@@ -12,7 +12,7 @@ namespace Aurigraph.Node.Records;
 /// <param name="Hash">The sum, modulo 2^64, of a hash of each record. Nodes add it to the hash of their balances.</param>
 public readonly record struct RecordTotals(long Count, long Bytes, ulong Hash)
 {
-    /// <summary>In a snapshot, each record begins with the length of its key in two bytes, and that of its value in four.</summary>
+    /// <summary>In a snapshot, each record begins with its key length (two bytes) and its value length (four bytes).</summary>
     public const int HeadBytes = sizeof(ushort) + sizeof(int);
 
     /// <summary>The bytes that the records take in a snapshot.</summary>

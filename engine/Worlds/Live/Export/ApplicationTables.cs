@@ -23,7 +23,7 @@ internal sealed class ApplicationTables(NpgsqlConnection connection, Service ser
                 + "name an empty database"));
     }
 
-    /// <summary>Reads those of the records that have a row.</summary>
+    /// <summary>Reads the records with these keys. A key without a row is left out.</summary>
     public async Task<Dictionary<string, byte[]>> ReadRecordsAsync(string[] keys, CancellationToken stop) => keys.Length == 0 ? [] : new(
         await connection.ReadAsync("SELECT key, value FROM aurigraph_records WHERE key = ANY ($1)", [keys],
             row => KeyValuePair.Create(row.GetString(0), (byte[])row[1]), stop), StringComparer.Ordinal);

@@ -14,7 +14,7 @@ internal sealed class RoundRecords : IRecordAccess
     /// <summary>What those changes add to the hash of the ledger's state, modulo 2^64.</summary>
     public ulong HashChange { get; private set; }
 
-    /// <summary>Begins a round with those of its records that have a row.</summary>
+    /// <summary>Begins a round with the records that were found in the database.</summary>
     public void Begin(Dictionary<string, byte[]> found)
     {
         (_found, HashChange) = (found, 0);

@@ -8,8 +8,8 @@ using Aurigraph.Worlds.Intake;
 
 namespace Aurigraph.Live.Export;
 
-/// <summary>Finds the outcome of transfers by the rules of the ledger. A slim node executes nothing, so the balances and records are
-/// those of the database, and only those of one round are in memory. Pure.</summary>
+/// <summary>Finds the outcome of transfers by the rules of the ledger. A slim node executes nothing, so the balances and records come
+/// from the database, and memory holds only what one round needs. Pure.</summary>
 /// <param name="settings">The accounts.</param>
 /// <param name="remembered">The transfers that the ledger remembers at the cursor, oldest first.</param>
 /// <param name="lane">Executes the transactions.</param>
@@ -38,7 +38,7 @@ internal sealed class TransferReplay(AccountSettings settings, IReadOnlyList<Tra
     /// <summary>Fills in the outcomes of a round's batches.</summary>
     /// <param name="round">The round after the last one.</param>
     /// <param name="accounts">Those of <see cref="AccountsOf"/> that have a row. They are changed, and others are added.</param>
-    /// <param name="records">The records on which the lane works, with those of <see cref="KeysOf"/>.</param>
+    /// <param name="records">The records that the lane works on, loaded for the keys from <see cref="KeysOf"/>.</param>
     /// <returns>The round with its complete cursor.</returns>
     public ExportRound Apply(ExportRound round, Dictionary<long, ExportedAccount> accounts, RoundRecords records)
     {

@@ -165,7 +165,7 @@ internal sealed partial class LiveNode : IAsyncDisposable
         // The journal closes last: the stores write to it until they have closed.
         MappedJournal? file = _options.JournalFolder is { } folderOf ? _opened.Add(new MappedJournal(folderOf(Id))) : null;
         NodeStorage storage = OpenStorage(StorageSettingsOf(container, settings));
-        // Only now, because a time before that of a new folder would look like a clock that was set back.
+        // Read the clock after opening the folder: a start time before its creation would look as if the clock had been set back.
         settings = settings with { StartedAt = TimeProvider.System.GetUtcNow().ToUnixTimeMilliseconds() };
         RequireFramesForLog(storage.Log, settings.Frames);
         LedgerState state = storage.RecoverState();
