@@ -13,4 +13,8 @@ public sealed class KeptAtRestAttribute(int most = int.MaxValue) : Attribute
 
     /// <summary>Whether the field may hold one more item for each entry of the node's log.</summary>
     public bool PerEntry { get; init; }
+
+    /// <summary>The name of a property of the same object that says how many more items the field may hold; null if there is
+    /// none.</summary>
+    public string? Plus { get; init; }
 }

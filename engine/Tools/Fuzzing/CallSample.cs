@@ -16,8 +16,9 @@ public static class CallSample
     /// <summary>Begins each line, so that whatever else the application prints is left out.</summary>
     private const string Mark = "call\t";
 
-    /// <summary>Returns a line with the call and its result for each call. The sample ends at a call that would stop a node, or where the
-    /// application fails to set up its state or to generate a call; the seeds report those.</summary>
+    /// <summary>Returns a line with the call and its result for each call. The sample ends at a call that would stop a node; the seeds
+    /// report such calls.</summary>
+    /// <exception cref="FaultyApplicationException">The application fails to set up its state, or to generate a call.</exception>
     public static IEnumerable<string> Lines(IApplication application, Accounts accounts)
     {
         using var guard = new CallGuard(endSeed: () => { });
@@ -25,10 +26,11 @@ public static class CallSample
         long records = Math.Min(accounts.Records, SampledSetUp.RecordsMax);
         var load = new SampledLoad(application, accounts with { Records = records });
         var values = new AccountValues();
-        if (SetUp(new Genesis(application, accounts.Count, records)) is not { } ledger)
-            yield break;
-        while (load.Count < Calls && !load.IsComplete && !ledger.IsFull && Next(load) is { } call)
+        var ledger = new SampleLedger();
+        SampledSetUp.Write(new Genesis(application, accounts.Count, records), ledger);
+        while (load.Count < Calls && !load.IsComplete && !ledger.IsFull)
         {
+            var call = new CopiedCall(load.Next());
             string result = Execute(guarded, call, values, ledger);
             if (guard.Finding is not null)
                 yield break;
@@ -59,32 +61,6 @@ public static class CallSample
 
     private static IEnumerable<string[]> Fields(IEnumerable<string> lines) =>
         lines.Select(line => line.Split(Mark, 2)).Where(parts => parts.Length == 2).Select(parts => parts[1].Split('\t'));
-
-    private static SampleLedger? SetUp(Genesis genesis)
-    {
-        var ledger = new SampleLedger();
-        try
-        {
-            genesis.WriteTo(ledger);
-            return ledger;
-        }
-        catch (ApplicationSetUpException)
-        {
-            return null;
-        }
-    }
-
-    private static CopiedCall? Next(SampledLoad load)
-    {
-        try
-        {
-            return new CopiedCall(load.Next());
-        }
-        catch (FaultyApplicationException)
-        {
-            return null;
-        }
-    }
 
     /// <summary>Executes a call on the ledger, and says what became of it.</summary>
     private static string Execute(IApplication application, CopiedCall call, AccountValues values, SampleLedger ledger)

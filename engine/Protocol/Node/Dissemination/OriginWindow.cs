@@ -33,7 +33,7 @@ internal sealed class OriginWindow
     private readonly Queue<OpenBatch> _unreleased = new();
 
     // Bytes sent up to each sequence, from _firstSequence on.
-    [KeptAtRest(3 * ForgetMin)]
+    [KeptAtRest(3 * ForgetMin, Plus = nameof(OwedBatches))]
     private readonly List<long> _cumulative = [0];
 
     private long _firstSequence;
@@ -75,6 +75,12 @@ internal sealed class OriginWindow
     /// <summary>How long one validator may block the node: twice the usual time to release, at least 100 ms. A validator below its
     /// limit that credits nothing has three times as long.</summary>
     public Duration BlockTimeout => Duration.Max(BlockTimeoutMin * Slowdown, new Duration((long)(_releaseNanoseconds * 2)));
+
+    /// <summary>The most batches that a validator owes within its limit. An idle node cannot tell that such a validator is gone, so it
+    /// keeps their sums.</summary>
+    private long OwedBatches => !_sendsToAll ? 0 : Enumerable.Range(0, _receivers.Length)
+        .Where(validator => Reaches(validator) && _total - _receivers[validator].CreditedBytes <= _limit)
+        .Select(validator => _firstSequence + _cumulative.Count - 1 - _creditedSequences[validator]).DefaultIfEmpty().Max();
 
     /// <summary>Whether a validator is sent bodies. Laggards are not.</summary>
     public bool Reaches(int validator) => !_receivers[validator].IsLaggard;

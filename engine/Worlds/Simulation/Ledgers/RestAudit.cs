@@ -66,7 +66,11 @@ internal sealed class RestAudit
     }
 
     private bool IsOverfull(object owner, Watched field) => field.Rule is { } rule
-        && SizeOf(field.Info.GetValue(owner)) > (long)rule.Most + (rule.PerEntry ? _node.Stores.Durable.Entries.Count : 0);
+        && SizeOf(field.Info.GetValue(owner)) > rule.Most + AllowanceOf(owner, field, rule);
+
+    private long AllowanceOf(object owner, Watched field, KeptAtRestAttribute rule) =>
+        (rule.PerEntry ? _node.Stores.Durable.Entries.Count : 0)
+        + (rule.Plus is { } name ? SizeOf(field.Info.DeclaringType!.GetProperty(name, Declared)!.GetValue(owner)) : 0);
 
     private void Visit(object? item)
     {
