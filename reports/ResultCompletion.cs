@@ -25,8 +25,8 @@ public static class ResultCompletion
             ClientProtocol = experiment.Workload.Protocol.Name(),
             Software = experiment.Costs.Software,
             FailedCheck = experiment.Costs.FailedCheck,
-            ApplicationName = experiment.Application?.Name,
-            ApplicationVersion = experiment.Application?.Version,
+            ApplicationName = experiment.OwnApplication()?.Name,
+            ApplicationVersion = experiment.OwnApplication()?.Version,
             Consensus = result.Consensus with { ElectionsPerHour = rate },
         };
         return rated with { Thresholds = ThresholdEvaluator.Evaluate(rated, experiment), Warnings = Warnings(rated, experiment) };

@@ -86,7 +86,7 @@ public sealed class Scenario : IXunitSerializable
         ScenarioReading reading = ScenarioReader.Read(source, _overrides);
         if (!reading.IsValid)
             throw new XunitException(string.Join('\n', reading.Errors));
-        if (application is not null && reading.Experiment.Application is null)
+        if (application is not null && reading.Experiment.OwnApplication() is null)
             throw new XunitException($"{source} does not select the application; add `application: {application.Name}`.");
         var events = new RareEvents();
         RunResult result = SimulationRun.Execute(reading.Experiment, Identity, -1, events, null, cancellation).Result;

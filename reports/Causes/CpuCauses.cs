@@ -28,7 +28,7 @@ internal sealed class CpuCauses(Evidence run, string finding, ResourceUse? use)
     public Diagnosis Cores(Container[] here, bool isHost)
     {
         if (use is { Largest: WorkKind.StateReads } && use.ShareOf(WorkKind.StateReads, WorkKind.StateWrites) >= EnoughAlone)
-            return new StorageCauses(run).BalancesInMemory(finding) with { Kind = CauseKinds.Cores };
+            return new StorageCauses(run).SlowReads(finding) with { Kind = CauseKinds.Cores };
         Diagnosis more = MoreCores(here, isHost);
         if (Avoidable(CauseKinds.Cores) is not { Remedy: var setting })
             return more;
@@ -81,9 +81,9 @@ internal sealed class CpuCauses(Evidence run, string finding, ResourceUse? use)
         var store = StoreModel.Of(Scenario, container);
         bool reads = use is null ? store.ReadSecondsPerTransaction > store.ExecuteSecondsPerTransaction
             : use.Largest == WorkKind.StateReads;
-        if (reads && Scenario.Storage.IsOnDisk)
+        if (reads && Scenario.LooksUpState())
         {
-            return new StorageCauses(run).BalancesInMemory(
+            return new StorageCauses(run).SlowReads(
                 $"{finding} The cache of the state store serves {NumberFormat.Percent(store.HitRatio)} of the reads.");
         }
         if (use?.Largest == WorkKind.Queries)

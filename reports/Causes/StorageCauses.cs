@@ -29,7 +29,7 @@ internal sealed class StorageCauses(Evidence run)
         string cause = work is null or WorkKind.StateReads or WorkKind.LogWrites
             ? $"{finding} {DiskCause.Of(run.Experiment, place.Id, reads)}".TrimEnd() : finding;
         if (reads)
-            return BalancesInMemory(cause);
+            return SlowReads(cause);
         if (work == WorkKind.Checkpoints && Array.Find(users, c => c.Role != NodeRole.Slim) is { } writer)
             return Checkpoints(finding, writer);
         IEnumerable<string> faster = FasterDisks(run.Peers(users), run.Factor);
@@ -40,8 +40,19 @@ internal sealed class StorageCauses(Evidence run)
                 [.. faster, .. run.Changes.Memory([.. run.Peers(users).Where(c => c.Role == NodeRole.Validator)], c => c.Memory * 2)]);
     }
 
-    /// <summary>For nodes that wait for their state store.</summary>
-    public Diagnosis BalancesInMemory(string cause)
+    /// <summary>For nodes that wait for their state store. Records stay on disk, so only a cache spares their reads.</summary>
+    public Diagnosis SlowReads(string cause) => run.Experiment.RecordLimits().HasRecords ? LargerCache(cause) : BalancesInMemory(cause);
+
+    private Diagnosis LargerCache(string cause)
+    {
+        Container[] executing = [.. run.Deployment.Containers.Where(c => c.Role != NodeRole.Slim)];
+        ByteCount cache = executing.Max(c => Changes.Size(c.CacheIn(run.Experiment.Storage).Bytes * (double)run.Factor));
+        return Evidence.Found(CauseKinds.DiskReads, cause,
+            "Give the state stores a larger cache. If the records are much larger than any cache, use disks with faster reads.",
+            [$"storage.cache={cache}", .. run.Changes.Memory(executing, c => c.Memory + (cache * c.Processes))]);
+    }
+
+    private Diagnosis BalancesInMemory(string cause)
     {
         ByteCount perNode = WholeCheckpoint.MemoryOf(run.Experiment.Workload.Accounts.Count, run.Experiment.Storage.Nonces);
         long FixedOf(Container c) => (c.FixedMemory - (c.StateCache * c.Processes) + (perNode * c.Nodes.Count)).Bytes;
@@ -76,9 +87,11 @@ internal sealed class StorageCauses(Evidence run)
     /// <summary>For nodes that could not apply entries, because their state store had no room in its write buffers.</summary>
     public Diagnosis Stalled()
     {
-        const string Cause = "The state store wrote and merged changed balances more slowly than they arrived, so the nodes had to wait.";
-        return run.Experiment.Storage.IsOnDisk ? BalancesInMemory(Cause) with { Kind = CauseKinds.DiskWrites }
-            : Evidence.Found(CauseKinds.DiskWrites, Cause, "Use faster disks.", FasterDisks([.. run.Deployment.Containers], FasterDisk));
+        bool hasRecords = run.Experiment.RecordLimits().HasRecords;
+        string cause = $"The state store wrote and merged changed {(hasRecords ? "records" : "balances")} more slowly than they arrived, "
+            + "so the nodes had to wait.";
+        return run.Experiment.Storage.IsOnDisk && !hasRecords ? BalancesInMemory(cause) with { Kind = CauseKinds.DiskWrites }
+            : Evidence.Found(CauseKinds.DiskWrites, cause, "Use faster disks.", FasterDisks([.. run.Deployment.Containers], FasterDisk));
     }
 
     /// <summary>Why the first full disk filled, and how large the disks must be.</summary>

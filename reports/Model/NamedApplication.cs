@@ -11,7 +11,7 @@ internal sealed record NamedApplication(string Name, int Version)
     private const string Field = "application";
 
     public static NamedApplication? Of(ExperimentDefinition scenario) =>
-        scenario.Application is { } own ? new(own.Name, own.Version) : null;
+        scenario.OwnApplication() is { } own ? new(own.Name, own.Version) : null;
 
     public static NamedApplication? Of(RunResult result) =>
         result is { ApplicationName: { } name, ApplicationVersion: { } version } ? new(name, version) : null;
@@ -24,7 +24,7 @@ internal sealed record NamedApplication(string Name, int Version)
     /// <summary>Adds a sentence on the application to a verdict on some scenarios. A program has at most one of its own.</summary>
     public static string After(string verdict, params IReadOnlyList<ExperimentDefinition> scenarios)
     {
-        ExperimentDefinition[] selecting = [.. scenarios.Where(scenario => scenario.Application is not null)];
+        ExperimentDefinition[] selecting = [.. scenarios.Where(scenario => scenario.OwnApplication() is not null)];
         if (selecting.Length == 0)
             return verdict;
         string whose = selecting.Length == scenarios.Count ? "" : $" of {string.Join(", ", selecting.Select(scenario => scenario.Name))}";

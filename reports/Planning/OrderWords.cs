@@ -145,7 +145,10 @@ public static class OrderWords
             (_, { } kept) when kept <= design.Bill.Horizon => $"archives keep {NumberFormat.Span(kept.Seconds)}",
             _ => $"archives outgrow the plan after {NumberFormat.Span(design.Bill.Horizon.Seconds)} (see storage.retention)",
         };
-        return $"{NumberFormat.Short(e.Workload.Accounts.Count)} accounts, transactions of {e.Workload.MeanSize}, "
+        string age = e.Workload.Accounts.AddedRecords > 0 ? $" after {NumberFormat.Span(design.Bill.Horizon.Seconds)}" : "";
+        string records = RecordLoad.Of(e) is { } load
+            ? $"{NumberFormat.Short(load.Count)} records ({NumberFormat.DiskSize(load.StoredBytes)}){age}, " : "";
+        return $"{NumberFormat.Short(e.Workload.Accounts.Count)} accounts, {records}transactions of {e.Workload.MeanSize}, "
             + $"{WorkloadWords.Contracts(e.Workload)}, {WorkloadWords.Queries(e.Workload)}, "
             + $"{(e.Crypto.Scheme == SignatureScheme.None ? "no signatures" : $"{Scheme(e.Crypto.Scheme)} {checker}")}; {archives}"
             + string.Concat(CoreWords.Of(e).Select(cores => $"; every type of machine has {cores}"));

@@ -23,13 +23,14 @@ internal static class DiskCause
             null => Reader(experiment, place),
         };
         string noun = users.All(c => c.Role == NodeRole.Validator) ? "validator" : "node";
+        string rows = experiment.RecordLimits().HasRecords ? "records" : "balances";
         string sharing = $"{NumberFormat.Word(nodes)} {noun}s share that disk";
         return (nodes, reader) switch
         {
             (1, null) => $"The {noun} writes every transaction to that disk.",
-            (1, _) => $"The {noun} reads balances from that disk, because its cache serves only {Hits(reader)} of the reads.",
+            (1, _) => $"The {noun} reads {rows} from that disk, because its cache serves only {Hits(reader)} of the reads.",
             (_, null) => $"{sharing}, and each of them writes its own copy of the data.",
-            _ => $"{sharing} and read balances from it, because their cache serves only {Hits(reader)} of the reads.",
+            _ => $"{sharing} and read {rows} from it, because their cache serves only {Hits(reader)} of the reads.",
         };
     }
 

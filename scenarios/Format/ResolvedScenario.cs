@@ -63,7 +63,7 @@ internal sealed record ResolvedScenario(KeyValues Root, ExperimentDefinition Ful
             return null;
         ExperimentDefinition experiment = ApplicationBuilder.AddTo(ExperimentBuilder.Build(root, deployment, thresholds), root, context);
         if (context.Errors.Count == 0)
-            ExecutionChecks.Run(root, experiment.Application, context);
+            ExecutionChecks.Run(root, experiment.OwnApplication(), context);
         ApplicationChecks.Limits(root, experiment, context);
         MixChecks.Run(root, experiment, context);
         DetailChecks.Run(root, experiment, context);

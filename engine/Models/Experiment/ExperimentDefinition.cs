@@ -1,4 +1,5 @@
 using Aurigraph.Applications;
+using Aurigraph.Applications.Mixes;
 using Aurigraph.Applications.Records;
 using Aurigraph.Applications.Schedules;
 using Aurigraph.Consensus;
@@ -83,7 +84,8 @@ public sealed record ExperimentDefinition
     /// <summary>The offered load.</summary>
     public required Workload Workload { get; init; }
 
-    /// <summary>The user's own application; null for the built-in one. With one, the workload has a mix with the same kinds.</summary>
+    /// <summary>The user's own application, or the <see cref="RecordStandIns"/> of a mix with records; null for payments. With one, the
+    /// workload has a mix with the same kinds.</summary>
     public IApplication? Application { get; init; }
 
     /// <summary>The earlier versions and the skipped calls of the <see cref="Application"/>; empty without one.</summary>
@@ -143,17 +145,23 @@ public sealed record ExperimentDefinition
     /// <summary>Time under load: warm-up and measurement window.</summary>
     public Duration LoadTime => Warmup + Duration;
 
+    /// <summary>The <see cref="Application"/> if the user has written it; otherwise null.</summary>
+    public IApplication? OwnApplication() => Application is RecordStandIns ? null : Application;
+
+    /// <summary>The experiment with another limit on the transactions of a batch, as far as their records allow.</summary>
+    public ExperimentDefinition WithBatchesOf(int transactions) =>
+        this with { Batching = Batching with { MaxTransactions = Math.Min(transactions, RecordLimits().BatchCallsMax) } };
+
     /// <summary>The limits of the records of the <see cref="Application"/>, over all its versions.</summary>
     public RecordLimits RecordLimits() => Applications.Records.RecordLimits.OfAllVersions(Application);
 
     /// <summary>Whether nodes that execute transactions look up accounts or records on disk, and so need their cache.</summary>
     public bool LooksUpState() => Storage.IsOnDisk || RecordLimits().HasRecords;
 
-    /// <summary>What projections leave out because the application has records, as whole sentences; null if it has none.</summary>
-    public string? RecordsCaveat() => !RecordLimits().HasRecords ? null
-        : "Projections count each record that a call names as one account. They leave out the size, the number and the growth of "
-            + "records, so they can be far too optimistic about disks, memory and snapshots. Measure with `run --live`, and set "
-            + "`workload.records.existing` to the size that you expect.";
+    /// <summary>What projections assume about the records of the user's own application, as whole sentences; null if it has none.</summary>
+    public string? RecordsCaveat() => OwnApplication() is null || RecordLoad.Of(this) is not { } load ? null
+        : $"Projections estimate the records from the keys and the data of sampled calls: {load.Describe()}. They do not execute the "
+            + "calls, so they miss deletions and values that are larger than their call. Check with `run --live`.";
 
     /// <summary>The protocol version that the network must use before it takes the calls of the load.</summary>
     public int VersionForCalls() => PeerVersions.ForCalls(RecordLimits().HasRecords);

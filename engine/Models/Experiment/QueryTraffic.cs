@@ -71,7 +71,7 @@ public sealed class QueryTraffic
             ClientProtocol.Http => price(NodeCost.HttpPerQuery, queries),
             _ => price(NodeCost.GrpcPerQuery, Requests(queries)) + price(NodeCost.GrpcPerAccount, queries),
         };
-        double handOvers = _protocol.Polls() && store.ReadsPerTransaction > 0 ? queries : 0;
+        double handOvers = _protocol.Polls() && store.OfAccounts().ReadsPerTransaction > 0 ? queries : 0;
         return requests + TlsNs(queries, price) + price(NodeCost.HandOver, handOvers);
     }
 

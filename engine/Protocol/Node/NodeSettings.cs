@@ -98,6 +98,10 @@ public sealed record NodeSettings
     /// <summary>Bytes of state that one transaction changes.</summary>
     public required ByteCount StateBytesPerTransaction { get; init; }
 
+    /// <summary>Bytes of changed records that one transaction adds on average. It counts only where a model stands in for the
+    /// records.</summary>
+    public double RecordBytesPerTransaction { get; init; }
+
     /// <summary>Bytes of the committed stream that this node can hold before it applies them.</summary>
     public required ByteCount StreamWindow { get; init; }
 

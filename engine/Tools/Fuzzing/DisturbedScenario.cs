@@ -34,7 +34,7 @@ public sealed class DisturbedScenario
             WhyNotExecuted = ScenarioReader.Read(scenario.File, [.. overrides, FullDetail]).Errors is [var error, ..] ? error : null;
             if (WhyNotExecuted is null)
                 overrides.Add(FullDetail);
-            _changesCalls = WhyNotExecuted is null && experiment.Simulation.ChangedCalls is null;
+            _changesCalls = WhyNotExecuted is null && experiment.OwnApplication() is not null && experiment.Simulation.ChangedCalls is null;
         }
         _overrides = [.. overrides];
         Errors = Read(scenario.Experiment.Seed).Errors;

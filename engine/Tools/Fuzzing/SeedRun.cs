@@ -33,7 +33,7 @@ public sealed record SeedRun(ulong Seed, string Scenario, Finding? Finding, Cove
 
     internal static SeedRun Execute(SeedJob job, CancellationToken cancellation)
     {
-        if (job.Experiment.Application is not { } application || application is ITrialApplication)
+        if (job.Experiment.OwnApplication() is not { } application || application is ITrialApplication)
             return Judge(job, cancellation, cancellation);
         using var stop = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
         using var guard = new CallGuard(stop.Cancel);
@@ -61,7 +61,7 @@ public sealed record SeedRun(ulong Seed, string Scenario, Finding? Finding, Cove
             return new SeedRun(job.Seed, job.Scenario, finding, coverage, run.Length.Seconds)
             {
                 LongestWait = run.LongestWait,
-                Calls = job.Experiment.Application is null or ITrialApplication ? ApplicationCalls.None : CallsOf(job, run),
+                Calls = job.Experiment.OwnApplication() is null or ITrialApplication ? ApplicationCalls.None : CallsOf(job, run),
             };
         }
         catch (Exception error) when (error is not OperationCanceledException)

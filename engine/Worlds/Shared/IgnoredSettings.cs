@@ -43,6 +43,7 @@ public static class IgnoredSettings
         new("storage.writeAmplification", e => e.Storage.WriteAmplification is not null, "the state store writes what it needs"),
         new("workload.client.latency", e => e.Workload is { Protocol: not ClientProtocol.Driver, ClientLatency.Nanoseconds: > 0 },
             "HTTP and gRPC are not delayed"),
+        new("workload.records.added", e => e.Workload.Accounts.AddedRecords > 0, "the ledger starts with only the `existing` records"),
     ];
 
     private static readonly Setting[] Simulated =

@@ -84,7 +84,9 @@ public sealed class NodeSettingsBuilder
         StateBuffer = new(_constants.Of(NodeConstant.StateBufferBytes, ProcessBudget.StateBufferOf(_experiment, container).Bytes)),
         StateBytesPerTransaction = _experiment.StateBytesPerTransaction,
         StreamWindow = new(_constants.Of(NodeConstant.StreamWindowBytes, LoadWindows.OfStream(_experiment, container).Bytes)),
-        StateSize = whole is null ? _experiment.Storage.DataSize : new ByteCount(whole.Bytes),
+        RecordBytesPerTransaction = _experiment.RecordLimits().HasRecords
+            ? StoreModel.Of(_experiment, container).Records?.WaitingBytesPerTransaction ?? 0 : 0,
+        StateSize = new((whole?.Bytes ?? _experiment.Storage.DataSize.Bytes) + (long)(RecordLoad.Of(_experiment)?.StoredBytes ?? 0)),
         Frames = _frames,
         Replica = Replica(container, index),
         Origin = Origin(container),

@@ -40,5 +40,7 @@ internal static class Remedies
             $"{NumberFormat.DiskSize(Enough(disk.Bytes))} for {NumberFormat.Span(horizon.Horizon.Seconds)}")),
         .. horizon.Memory.Where(memory => memory.Bytes > memory.Limit).Select(memory =>
             new PlanChange($"Memory of {memory.Container}", NumberFormat.Bytes(memory.Limit), NumberFormat.Bytes(Enough(memory.Bytes)))),
+        .. horizon.Ends.Where(end => end.Limit == HorizonLimit.State).Select(end => new PlanChange("Caches and disks",
+            $"enough for {NumberFormat.Span(end.Seconds)}", $"the design that {ProgramName.Text} plan recommends")),
     ];
 }

@@ -50,7 +50,7 @@ internal static class SettingsWords
             yield return best.Storage.IsOnDisk ? "balances on disk" : "balances in memory";
         else if (now.Storage.CheckpointInterval != best.Storage.CheckpointInterval)
             yield return best.Storage.WritesWholeCheckpoints ? "checkpoints of all balances" : "checkpoints of changed balances";
-        else if (best.Storage.IsOnDisk && Differs(c => c.StateCache))
+        else if (best.LooksUpState() && Differs(c => c.CacheIn(best.Storage)))
             yield return "caches that fit the memory";
         foreach (string nodes in Nodes(now, best))
             yield return nodes;

@@ -45,6 +45,8 @@ internal static class CurveDrawing
         SvgCanvas canvas = new(narrow ? "narrow" : "wide", width, (int)bottom + 38, CapacityFindings.Curve(view, name) + ".");
         ChartFrame frame = new(canvas, inputs, outputs) { Left = Left, Top = top, Right = right, Bottom = bottom };
         frame.DrawAxes();
+        foreach (double level in curves.Select(c => c.Curve.Level).OfType<double>().Distinct().Where(outputs.Contains))
+            DrawLevel(frame, level);
         foreach (((ScenarioView scenario, CapacityCurve curve), (int lane, double middle)) in curves.Zip(labels))
         {
             canvas.Group(scenario.Series.Css, () =>
@@ -57,6 +59,12 @@ internal static class CurveDrawing
             });
         }
         return canvas;
+    }
+
+    private static void DrawLevel(ChartFrame frame, double tps)
+    {
+        frame.Canvas.Path("line beyond", [(frame.Left, frame.Y(tps)), (frame.Right, frame.Y(tps))]);
+        frame.Canvas.Text("small halo", frame.Left + 6, frame.Y(tps) - 5, $"load: {NumberFormat.Short(tps)} TPS");
     }
 
     private static bool IsDrawable(CurvePoint point) => double.IsFinite(point.X) && point.Y is { } y && double.IsFinite(y);

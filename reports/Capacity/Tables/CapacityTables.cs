@@ -1,6 +1,7 @@
 using Aurigraph.Capacity.Ceilings;
 using Aurigraph.Capacity.Claims;
 using Aurigraph.Capacity.Draws;
+using Aurigraph.Capacity.Horizons;
 using Aurigraph.Capacity.Study;
 using Aurigraph.Reports.Capacity.Judgement;
 using Aurigraph.Reports.Capacity.Live;
@@ -164,8 +165,9 @@ internal static class CapacityTables
     {
         (ScenarioView Scenario, CapacityCurve Curve)[] curves =
             [.. view.Scenarios.SelectMany(s => s.Capacity.Curves.Where(c => c.Name == name).Select(c => (s, c)))];
+        string method = name == Ageing.CurveName ? "; simulated for a new ledger and at the horizon, and estimated between" : ", simulated";
         return new($"curve-{name}", CapacityFindings.Curve(view, name),
-            $"{curves[0].Curve.OutputLabel} against {curves[0].Curve.InputLabel}, simulated",
+            $"{curves[0].Curve.OutputLabel} against {curves[0].Curve.InputLabel}{method}",
             [new("Scenario", ColumnKind.Head), new(curves[0].Curve.InputLabel, ColumnKind.Number),
              new(curves[0].Curve.OutputLabel, ColumnKind.Strong)],
             [.. curves.SelectMany(c => c.Curve.Points.Select(p =>

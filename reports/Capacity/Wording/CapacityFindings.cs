@@ -1,4 +1,5 @@
 using Aurigraph.Capacity.Claims;
+using Aurigraph.Capacity.Horizons;
 using Aurigraph.Capacity.Study;
 using Aurigraph.Reports.Capacity.Judgement;
 using Aurigraph.Reports.Text;
@@ -111,6 +112,8 @@ internal static class CapacityFindings
         {
             if (scenario.Capacity.Curves.FirstOrDefault(c => c.Name == name) is not { } curve)
                 continue;
+            if (name == Ageing.CurveName)
+                return ByAge(scenario, curve);
             List<CurvePoint> points = [.. curve.Points.Where(p => p.Y is not null)];
             if (points.Count < 2)
                 return $"{CapacityWords.Key(name)}: too few points for a curve";
@@ -123,6 +126,15 @@ internal static class CapacityFindings
     /// <summary>The bottleneck, verified by experiment.</summary>
     public static string FirstLimit(ScenarioView scenario) => scenario.Capacity.Limit is { } limit ? CapacityWords.Limit(limit)
         : NumberFormat.Nothing;
+
+    private static string ByAge(ScenarioView scenario, CapacityCurve curve)
+    {
+        HorizonVerdict horizon = scenario.Capacity.Horizon!;
+        string load = $"{NumberFormat.Short(curve.Level ?? horizon.Tps)} TPS";
+        return horizon.Ends.FirstOrDefault(end => end.Limit == HorizonLimit.State) is { } outgrown
+            ? $"{scenario.Label} no longer sustains {load} after {NumberFormat.Span(outgrown.Seconds)}"
+            : $"{scenario.Label} still sustains {load} with the state that it has after {NumberFormat.Span(horizon.Horizon.Seconds)}";
+    }
 
     private static bool Agrees(List<(double Form, double Knee)> ranked, double resolution) =>
         ranked.TrueForAll(a => ranked.TrueForAll(b => a.Form >= b.Form * (1 - resolution) || a.Knee <= b.Knee * (1 + resolution)));

@@ -12,8 +12,8 @@ internal sealed class HorizonOption
     private readonly Option<string> _option = new("--horizon")
     {
         Description = "How long the load must be sustained, such as 48h, 7d or 90min. Fails with exit code 3 if, before then, a disk or " +
-            "memory fills up or a node falls too far behind to catch up from the log. Default: looks ahead 48h, or for the retention " +
-            "time if that is longer, and only warns.",
+            "memory fills up or a node falls too far behind to catch up from the log. Default: looks ahead 48h, or 365d if the load " +
+            "creates records, or for the retention time if that is longer, and only warns.",
         HelpName = "TIME",
     };
 

@@ -104,8 +104,8 @@ internal sealed class PlanArguments
         _machines = new MachineListArguments(command);
         command.Add(_release);
         _horizon = new HorizonOption(command,
-            "How long the load must be sustained, such as 48h or 90d. Disks are sized to last this long. Default for the bill: 30d, or " +
-            "the retention time if that is longer.");
+            "How long the load must be sustained, such as 48h or 90d. Designs are sized for the state and the archives of that age. " +
+            "Default for the bill: 30d, or 365d if the load creates records, or the retention time if that is longer.");
         command.Validators.Add(parsed =>
         {
             var reading = new ArgumentReading(parsed);

@@ -113,7 +113,7 @@ internal static class CheckCommand
             Console.Error.WriteLine($"aurigraph-sim: cancelled; {scenario.File} was not compared.");
             return null;
         }
-        var now = Golden.Of(run, scenario.Reading.ResolvedYaml, scenario.Experiment.Application);
+        var now = Golden.Of(run, scenario.Reading.ResolvedYaml, scenario.Experiment.OwnApplication());
         bool passes = GoldenComparison.Passes(recorded.Golden, now, tolerance);
         int answer = result.Safety.Violations.Count > 0 ? ExitCode.Violation : passes ? ExitCode.Done : ExitCode.Failed;
         history.Add("check", result, scenario, answer);

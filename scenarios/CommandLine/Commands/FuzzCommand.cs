@@ -61,7 +61,7 @@ internal static class FuzzCommand
             var disturbed = new DisturbedScenario(scenario);
             if (disturbed.Errors is { Count: > 0 } errors)
                 return Terminal.Refuse([.. errors.Select(e => e.ToString()), "No fault can be drawn for this scenario; nothing was run."]);
-            (scenarioOf, tested, sampled) = (disturbed.Read, scenario.Experiment.Application, scenario.Experiment.Workload.Accounts);
+            (scenarioOf, tested, sampled) = (disturbed.Read, scenario.Experiment.OwnApplication(), scenario.Experiment.Workload.Accounts);
             caveats = WithDoubts(Caveats.Of(scenario.Experiment), tested);
             if (disturbed.WhyNotExecuted is { } why)
                 caveats = caveats.With(new Caveat("untested", $"The application's code was not run, as that needs full detail: {why}."));

@@ -60,7 +60,7 @@ internal static class RecordCommand
             Console.Error.WriteLine("aurigraph-sim: cancelled; nothing was recorded.");
             return ExitCode.Cancelled;
         }
-        GoldenFile.Write(path, Golden.Of(run, scenario.Reading.ResolvedYaml, scenario.Experiment.Application));
+        GoldenFile.Write(path, Golden.Of(run, scenario.Reading.ResolvedYaml, scenario.Experiment.OwnApplication()));
         if (json)
         {
             Console.Out.Write(JsonText.Of(new JsonObject

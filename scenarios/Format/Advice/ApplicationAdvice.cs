@@ -17,7 +17,7 @@ internal static class ApplicationAdvice
         warnings.When(!root.Has(ScenarioKeys.Application), "application.unused",
             $"The scenario does not select {name}, so it runs the built-in application. " +
             $"Add `application: {name}`, or `application: {Payments.OwnName}` if you mean that.");
-        if (experiment is not { Application: not null, Workload.Mix: { } mix })
+        if (experiment.OwnApplication() is null || experiment.Workload.Mix is not { } mix)
             return;
         warnings.When(experiment.Costs.ApplicationGuess is not null, "costs.application-guessed", experiment.Costs.ApplicationGuess ?? "");
         warnings.When(experiment.RecordsCaveat() is not null, "application.records", experiment.RecordsCaveat() ?? "");

@@ -28,7 +28,7 @@ internal static class ApplicationBuilder
     {
         string name = root.GetOr(ScenarioKeys.Application, Payments.OwnName)!;
         if (name == Payments.OwnName)
-            return experiment;
+            return experiment.Workload.Mix is { } mix && mix.HasRecords() ? WithStandIns(experiment, new RecordStandIns(mix)) : experiment;
         try
         {
             HostedApplication hosted = HostedApplication.Named(name)!;
@@ -40,6 +40,19 @@ internal static class ApplicationBuilder
             context.Errors.Add(root.At(ScenarioKeys.Application), ScenarioKeys.Application.Name, problem.Message);
             return experiment;
         }
+    }
+
+    /// <summary>Whether the load of a scenario has records. The values may have errors.</summary>
+    public static bool HasRecords(KeyValues root) =>
+        (root.TryGet(ScenarioKeys.Workload, out KeyValues? workload) && MixBuilder.HasRecords(workload))
+        || (root.TryGet(ScenarioKeys.Application, out string? name) && HostedApplication.Named(name) is { Problems: [] } hosted
+            && RecordLimits.OfAllVersions(hosted.Code).HasRecords);
+
+    private static ExperimentDefinition WithStandIns(ExperimentDefinition experiment, RecordStandIns standIns)
+    {
+        long records = experiment.Workload.Accounts.Records;
+        var setUp = new SetUpSample(SetsAccounts: false, records, records * (RecordStandIns.KeyBytes + standIns.InitialBytes));
+        return (experiment with { Application = standIns, SetUp = setUp }).WithBatchesOf(experiment.Batching.MaxTransactions);
     }
 
     private static ExperimentDefinition With(HostedApplication hosted, ExperimentDefinition experiment, KeyValues table)
@@ -68,12 +81,8 @@ internal static class ApplicationBuilder
         // The schedule is not checked yet, so it may name a version that the program lacks.
         int? first = experiment.Schedule.EarlierVersionAt(1);
         IApplication code = ScheduledApplication.VersionsOf(hosted.Code).FirstOrDefault(one => one.Version == first) ?? hosted.Code;
-        int calls = Math.Min(experiment.Batching.MaxTransactions, experiment.RecordLimits().BatchCallsMax);
-        return experiment with
-        {
-            SetUp = hosted.SetUpFor(new Genesis(code, experiment.Workload.Accounts.Count, experiment.Workload.Accounts.Records)),
-            Batching = experiment.Batching with { MaxTransactions = calls },
-        };
+        SetUpSample setUp = hosted.SetUpFor(new Genesis(code, experiment.Workload.Accounts.Count, experiment.Workload.Accounts.Records));
+        return (experiment with { SetUp = setUp }).WithBatchesOf(experiment.Batching.MaxTransactions);
     }
 
     private static string? WhyGuessed(IApplication application, ApplicationCosts? timed, string[] untimed, Duration guess)

@@ -20,6 +20,7 @@ internal static class DeploymentBuilder
         KeyValues? runtime = root.GetOr(ScenarioKeys.Runtime, null);
         KeyValues? node = root.GetOr(ScenarioKeys.Node, null);
         bool processPerNode = values.GetOr(DeploymentKeys.ProcessPerNode, false);
+        bool cachesOnlyRecords = StorageBuilder.IsInMemory(storage) && ApplicationBuilder.HasRecords(root);
         Dictionary<NodeRole, (int Containers, int Nodes)> made = [];
         List<Container> containers = [];
         Host[] hosts = [.. values.Readable(DeploymentKeys.Hosts).Select(h => Host(h.Value))];
@@ -30,6 +31,8 @@ internal static class DeploymentBuilder
             KeyValues? ownStorage = group.GetOr(DeploymentKeys.Storage, null);
             KeyValues? ownNode = group.GetOr(DeploymentKeys.Node, null);
             Host? host = group.TryGet(DeploymentKeys.Host, out string? id) ? Array.Find(hosts, h => h.Id == id) : null;
+            ByteCount cache = Own(ownStorage, DeploymentKeys.Cache, storage, NodeKeys.Cache);
+            ByteCount recordCache = cachesOnlyRecords && role != NodeRole.Slim ? cache : ByteCount.Zero;
             for (int i = 0; i < group.Get(DeploymentKeys.Count); i++)
             {
                 (int containersBefore, int nodesBefore) = made.GetValueOrDefault(role);
@@ -56,9 +59,9 @@ internal static class DeploymentBuilder
                         ?? ProcessBudget.Reserve(role, processPerNode ? 1 : nodes),
                     Threads = Own(ownNode, DeploymentKeys.Threads, node, NodeKeys.Threads),
                     ThreadStack = Size(ownNode, DeploymentKeys.ThreadStack, node, NodeKeys.ThreadStack) ?? ByteCount.Zero,
-                    StateCache = StorageBuilder.MemoryOf(
-                        Own(ownStorage, DeploymentKeys.Cache, storage, NodeKeys.Cache), storage, workload,
-                        role == NodeRole.Slim ? 0 : processPerNode ? 1 : nodes),
+                    StateCache = recordCache
+                        + StorageBuilder.MemoryOf(cache, storage, workload, role == NodeRole.Slim ? 0 : processPerNode ? 1 : nodes),
+                    RecordCache = recordCache,
                     WriteBuffer = Own(ownStorage, DeploymentKeys.WriteBuffer, storage, NodeKeys.WriteBuffer),
                     WriteBuffers = Own(ownStorage, DeploymentKeys.WriteBuffers, storage, NodeKeys.WriteBuffers),
                 });

@@ -77,13 +77,15 @@ internal static class StorageBuilder
     /// <param name="nodes">Number of nodes in the process that apply transactions.</param>
     public static ByteCount MemoryOf(ByteCount cache, KeyValues? storage, KeyValues? workload, int nodes)
     {
-        bool isInMemory = storage is not null && storage.GetOr(NodeKeys.State, StateMode.Disk) == StateMode.Memory
-            && storage.GetOr(NodeKeys.Engine, StateEngine.RocksDb) != StateEngine.Memory;
-        if (!isInMemory || AccountsOf(workload) is not { } accounts)
+        if (!IsInMemory(storage) || AccountsOf(workload) is not { } accounts)
             return cache;
         return storage!.GetOr(NodeKeys.CheckpointInterval, null) is null ? new ByteCount(accounts * BalanceSize * nodes)
             : WholeCheckpoint.MemoryOf(accounts, storage.GetOr(NodeKeys.Nonces, NonceRule.Any)) * nodes;
     }
+
+    /// <summary>Whether nodes hold the accounts in memory, and still have a database; false for null.</summary>
+    public static bool IsInMemory(KeyValues? storage) => storage?.GetOr(NodeKeys.State, StateMode.Disk) == StateMode.Memory
+        && storage.GetOr(NodeKeys.Engine, StateEngine.RocksDb) != StateEngine.Memory;
 
     private static long? AccountsOf(KeyValues? workload) =>
         workload is not null && workload.TryGet(WorkloadKeys.Accounts, out KeyValues? accounts)

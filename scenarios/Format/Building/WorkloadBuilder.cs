@@ -44,6 +44,7 @@ internal static class WorkloadBuilder
         {
             Existing = accounts.Get(WorkloadKeys.AccountsExisting),
             Records = records?.Get(WorkloadKeys.RecordsExisting) ?? Experiment.Accounts.UsualRecords,
+            AddedRecords = records?.GetOr(WorkloadKeys.RecordsAdded, 0) ?? 0,
         };
 
     /// <summary>Adds an error if clients that send transactions again could pay twice.</summary>

@@ -29,8 +29,9 @@ internal static class ApplicationChecks
         KeyValues workload = root.Get(ScenarioKeys.Workload);
         if (workload.Has(WorkloadKeys.Records) && !experiment.RecordLimits().HasRecords)
             context.Errors.Add(workload.At(WorkloadKeys.Records), workload.PathOf(WorkloadKeys.Records),
-                "only an application with a `RecordBytesMax` above 0 has records; select one with `application`, or remove `records`");
-        if (experiment is not { Application: not null, Workload.Mix: { } mix })
+                "the load uses no records; give a kind of `workload.mix` some, select an application with a `RecordBytesMax` above 0, or "
+                    + "remove `records`");
+        if (experiment.OwnApplication() is null || experiment.Workload.Mix is not { } mix)
             return;
         if (MixChecks.TooLarge(experiment, mix.LargestSize) is { } error)
             Refuse(root, $"the application's largest kind does not fit: {error}", context);

@@ -54,7 +54,7 @@ internal static class DetailChecks
     }
 
     private static string? WhyNoCallChanges(ExperimentDefinition experiment) =>
-        experiment.Application is null ? "only the calls of your own application can be changed; set `application`, or remove the key"
+        experiment.OwnApplication() is null ? "only the calls of your own application can be changed; set `application`, or remove the key"
         : experiment.Simulation.Detail != SimulationDetail.Full ? NeedsFull : null;
 
     private static string? WhyNotFull(ExperimentDefinition experiment)

@@ -1,4 +1,5 @@
 using Aurigraph.Applications.Mixes;
+using Aurigraph.Applications.Records;
 using Aurigraph.Experiment;
 using Aurigraph.Experiment.Faults;
 using Aurigraph.Scenarios.Building;
@@ -23,13 +24,14 @@ internal static class MixChecks
     {
         KeyValues workload = root.Get(ScenarioKeys.Workload);
         IReadOnlyList<ListItem<KeyValues>> items = MixBuilder.ItemsOf(workload);
-        if (experiment is not { Application: null, Workload.Mix: { } mix })
+        if (experiment.OwnApplication() is not null || experiment.Workload.Mix is not { } mix)
             return;
         foreach (string error in OfWhole(experiment, items.Sum(item => item.Value.Get(MixKeys.Share))))
             context.Errors.Add(workload.At(MixKeys.Mix), workload.PathOf(MixKeys.Mix), error);
         foreach ((int index, ListItem<KeyValues> item) in items.Index())
         {
-            foreach ((Key key, string error) in OfKind(experiment, mix, index))
+            IEnumerable<string> ofRecords = item.Value.Has(MixKeys.Records) ? OfRecords(experiment, mix.Kinds[index]) : [];
+            foreach ((Key key, string error) in OfKind(experiment, mix, index).Concat(ofRecords.Select(e => ((Key)MixKeys.Records, e))))
                 context.Errors.Add(item.Value.IsWritten(key) ? item.Value.At(key) : item.Node, item.Value.PathOf(key), error);
         }
     }
@@ -57,13 +59,36 @@ internal static class MixChecks
             yield return Invariant($"the shares add up to {100 * shares:0.##} %; change them so that they add up to 100 %");
         if (experiment.Live.ProtocolVersion < ProtocolVersions.WithCalls && !experiment.Faults.Any(f => f is CrashFault { Upgrades: true }))
             yield return $"a mix needs protocol version {ProtocolVersions.WithCalls}; remove `live.protocolVersion`, or the mix";
+        if (experiment.RecordLimits() is not { HasRecords: true } limits)
+            yield break;
+        if (experiment.Live.ProtocolVersion < ProtocolVersions.WithRecords)
+            yield return $"records need protocol version {ProtocolVersions.WithRecords}; remove `live.protocolVersion`, or the records";
+        if (experiment.Storage.Engine == StateEngine.Memory)
+            yield return "records need a database; remove `storage.engine: memory`";
+        if (limits.CallBytesMax > RecordLimits.BatchBytesMax)
+        {
+            yield return $"a transaction could name {limits.KeysMax} records of {new ByteCount(limits.ValueBytesMax)}, but a batch holds "
+                + $"at most {new ByteCount(RecordLimits.BatchBytesMax)} of records; use fewer or smaller records";
+        }
+    }
+
+    private static IEnumerable<string> OfRecords(ExperimentDefinition experiment, TransactionKind kind)
+    {
+        if (kind.Records.Named is 0 or > RecordLimits.KeysCeiling)
+        {
+            yield return Invariant($"`{kind.Name}` names {kind.Records.Named} records; let its `reads`, `changes` and `creates` add up to ")
+                + $"a number from 1 to {RecordLimits.KeysCeiling}";
+        }
+        if (kind.Records.Reads + kind.Records.Changes > 0 && experiment.Workload.Accounts.Records == 0)
+            yield return $"`{kind.Name}` uses existing records, but there are none; raise `workload.records.existing`";
     }
 
     private static IEnumerable<(Key Key, string Error)> OfKind(ExperimentDefinition experiment, TransactionMix mix, int index)
     {
         const string Fewer = "lower the number, or raise `workload.accounts.count`";
         (TransactionKind kind, long accounts) = (mix.Kinds[index], experiment.Workload.Accounts.Count);
-        int named = kind.Reads + kind.Writes, least = CallLimits.SizeOf(named, Payments.DataBytes);
+        int named = kind.Reads + kind.Writes;
+        int least = mix.HasRecords() ? RecordStandIns.SizeOf(kind) : CallLimits.SizeOf(named, Payments.DataBytes);
         if (mix.Kinds.Take(index).Any(earlier => earlier.Name == kind.Name))
             yield return (MixKeys.Name, $"an earlier kind is also named `{kind.Name}`; give each kind its own name");
         if (named > accounts)
@@ -77,7 +102,8 @@ internal static class MixChecks
             yield return (MixKeys.Hot, "a hot account is one of the `writes`, and this kind has none; raise `writes`, or remove `hot`");
         if (index != mix.TransferKind && (kind.Size.Bytes < least || kind.Size.Bytes > CallLimits.BytesMax))
         {
-            yield return (MixKeys.Size, $"a transaction with {Counted.Of(named, "account")} has from {least}B to "
+            string records = kind.Records.Named > 0 ? $" and {Counted.Of((int)kind.Records.Named, "record")}" : "";
+            yield return (MixKeys.Size, $"a transaction with {Counted.Of(named, "account")}{records} has from {least}B to "
                 + $"{new ByteCount(CallLimits.BytesMax)}, but this one has {kind.Size}; set `size` within that range");
         }
         if (TooLarge(experiment, kind.Size) is { } error)

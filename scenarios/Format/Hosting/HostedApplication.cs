@@ -76,7 +76,7 @@ public sealed class HostedApplication
     {
         if (_mixes.Count > MixesMax)
             _mixes.Clear();
-        return _mixes.GetOrAdd((accounts, string.Join(' ', cpuNs)),
+        return _mixes.GetOrAdd((accounts with { AddedRecords = 0 }, string.Join(' ', cpuNs)),
             static (key, of) => SampledMix.Of(of.Code, key.Accounts, of.cpuNs), (Code, cpuNs));
     }
 

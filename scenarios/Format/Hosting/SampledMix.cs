@@ -6,8 +6,7 @@ using Aurigraph.Units;
 namespace Aurigraph.Scenarios.Hosting;
 
 /// <summary>Describes the load of an application as a mix, for the models that do not execute it. Sizes and numbers of accounts are rounded
-/// up, and a record counts as an account. Conflicts become one hot account, which gets as much of the work as the longest chains of
-/// conflicts in the sample have.</summary>
+/// up. Conflicts become one hot account, which gets as much of the work as the longest chains of conflicts in the sample have.</summary>
 internal sealed class SampledMix
 {
     /// <summary>Chains are measured in batches of this many transactions. In larger batches, they are a smaller share of the
@@ -33,22 +32,26 @@ internal sealed class SampledMix
         ConflictChain chain = new();
         while (!load.IsComplete)
             mix.AddWindow(load, twin, chain);
-        TransactionKind[] kinds = [.. application.Kinds.Select((name, kind) => mix.KindOf(name, kind, load.Count))];
+        RecordUse[] records = SampledRecords.Of(application, accounts);
+        TransactionKind[] kinds =
+            [.. application.Kinds.Select((name, kind) => mix.KindOf(name, kind, load.Count) with { Records = records[kind] })];
         return new TransactionMix(WithConflicts(kinds, mix._chainsNs / load.Count)) { LargestSize = new ByteCount(mix._largestBytes) };
     }
 
     /// <summary>Conflicts count also if the code takes no time.</summary>
     private static double Weight(double cpuNs) => Math.Max(1, cpuNs);
 
+    private static bool IsWriter(TransactionKind kind) => kind.Writes > 0 || kind.Records.Named > 0;
+
     private static TransactionKind[] WithConflicts(TransactionKind[] kinds, double chainNsPerTransaction)
     {
-        static double WritersNs(TransactionKind[] all) => all.Where(kind => kind.Writes > 0).Sum(kind => kind.Share * Weight(kind.CpuNs));
+        static double WritersNs(TransactionKind[] all) => all.Where(IsWriter).Sum(kind => kind.Share * Weight(kind.CpuNs));
 
         // Only a write can be hot. If readers make the chains longer than all writers together, the readers must count as writers.
         if (chainNsPerTransaction > WritersNs(kinds))
             kinds = [.. kinds.Select(kind => kind is { Writes: 0, Reads: > 0 } ? kind with { Writes = 1, Reads = kind.Reads - 1 } : kind)];
         double hotShare = Math.Min(1, chainNsPerTransaction / WritersNs(kinds));
-        return [.. kinds.Select(kind => kind.Writes > 0 ? kind with { HotShare = hotShare } : kind)];
+        return [.. kinds.Select(kind => IsWriter(kind) ? kind with { HotShare = hotShare } : kind)];
     }
 
     private void AddWindow(SampledLoad load, SampledLoad twin, ConflictChain chain)
@@ -60,8 +63,7 @@ internal sealed class SampledMix
             Transaction made = load.Next(twin);
             int size = CallLimits.SizeOf(made);
             (long count, long bytes, long reads, long writes) = _sums[made.Kind];
-            _sums[made.Kind] = (count + 1, bytes + size,
-                reads + made.Reads.Length + made.ReadKeys.Length, writes + made.Writes.Length + made.WriteKeys.Length);
+            _sums[made.Kind] = (count + 1, bytes + size, reads + made.Reads.Length, writes + made.Writes.Length);
             _largestBytes = Math.Max(_largestBytes, size);
             chain.Add(made, Weight(_cpuNs[made.Kind]));
             slowestNs = Math.Max(slowestNs, Weight(_cpuNs[made.Kind]));

@@ -1,4 +1,5 @@
 using Aurigraph.Applications.Mixes;
+using Aurigraph.Applications.Records;
 using Aurigraph.Scenarios.Shapes;
 using Aurigraph.Units;
 
@@ -14,7 +15,7 @@ internal static class MixKeys
         "Its share of the transactions. The shares add up to 100 %.") { IsRequired = true };
 
     public static readonly Key<ByteCount> Size = new("size", Quantities.Size.Between(new ByteCount(1), new ByteCount(CallLimits.BytesMax)),
-        "Its size without the signature.") { DefaultNote = "`workload.transactionSize`" };
+        "Its size without the signature.") { DefaultNote = "`workload.transactionSize`, or enough to carry the values that it writes" };
 
     public static readonly Key<Stated<double>> Cpu = new("cpu", CostKeys.CpuCost,
         "CPU time of its contract on each node that executes it, in addition to the ledger's own cost. Like every cost, it is divided " +
@@ -37,9 +38,26 @@ internal static class MixKeys
             new ChoiceShape<string>(("none", "none")), new GroupShape("the hot accounts", HotAccounts, HotShare) { Flow = true }),
         "Accounts that many transactions change. Such transactions cannot run in parallel.") { Default = "none" };
 
+    public static readonly Key<int> RecordReads = RecordCount("reads", "Number of existing records that it only reads.");
+
+    public static readonly Key<int> RecordChanges = RecordCount("changes", "Number of existing records that it reads and replaces.");
+
+    public static readonly Key<int> RecordCreates = RecordCount("creates", "Number of records that it adds, which makes the state grow.");
+
+    public static readonly Key<ByteCount> RecordSize = new("size",
+        Quantities.Size.Between(new ByteCount(1), new ByteCount(RecordLimits.ValueBytesCeiling)),
+        "Size of the value of each of these records.") { IsRequired = true };
+
+    public static readonly Key<KeyValues> Records = new("records",
+        new GroupShape("the records of a kind", RecordReads, RecordChanges, RecordCreates, RecordSize) { Flow = true },
+        "The records that it uses, in addition to its accounts.") { DefaultNote = "none" };
+
     public static readonly Key<IReadOnlyList<ListItem<KeyValues>>> Mix = new("mix",
         new ListShape<KeyValues>(
-            new GroupShape("a kind of transaction", Name, Share, Size, Cpu, Reads, Writes, Hot) { Flow = true },
+            new GroupShape("a kind of transaction", Name, Share, Size, Cpu, Reads, Writes, Hot, Records) { Flow = true },
             0, TransactionMix.KindsMax),
         "The kinds of transactions in the load. Without any, all are plain transfers.") { DefaultNote = "none" };
+
+    private static Key<int> RecordCount(string name, string description) =>
+        new(name, Quantities.Integer.Between(0, RecordLimits.KeysCeiling), description) { Default = "0" };
 }

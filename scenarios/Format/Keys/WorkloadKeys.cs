@@ -131,9 +131,14 @@ internal static class WorkloadKeys
         new GroupShape("the accounts group", AccountCount, Skew, AccountsExisting) { Flow = true },
         "Accounts that transactions read and write.") { Default = "{}" };
     public static readonly Key<int> RecordsExisting = new("existing", Quantities.Count.Between(0, 2_000_000_000),
-        "Number of records that the application is asked to set up before the first transaction.") { IsRequired = true };
-    public static readonly Key<KeyValues> Records = new("records", new GroupShape("the records group", RecordsExisting) { Flow = true },
-        "Records of your own application.") { DefaultNote = "1,000 records, if the application has any" };
+        "Number of records that the ledger starts with. Your own application is asked to set up so many.") { Default = "1K" };
+    public static readonly Key<long> RecordsAdded = new("added",
+        new QuantityShape<long>(Unit.Count, d => (long)d, v => v).AtMost(Experiment.Accounts.AddedRecordsMax),
+        "Number of records that the load has added since then. Use it to project an older ledger; real nodes ignore it.")
+    { DefaultNote = "`0`" };
+    public static readonly Key<KeyValues> Records = new("records",
+        new GroupShape("the records group", RecordsExisting, RecordsAdded) { Flow = true },
+        "The records of a mix or of your own application.") { DefaultNote = "1,000 records, if the load uses any" };
     public static readonly Key<Either<string>> Operations = new("operations", new EitherShape<string>(NoneAlone, OperationKeys.Group),
         "Clients of a small key-value store on the validators, in addition to the transactions. Any validator answers reads, " +
         "and the leader orders writes. The results are checked for linearizability.") { Default = "none" };

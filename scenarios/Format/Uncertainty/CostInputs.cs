@@ -33,7 +33,7 @@ internal static class CostInputs
         const double UncertaintyOfGuess = 9;
         KeyValues table = root.Get(ScenarioKeys.Costs);
         string path = KeyValues.Join(table.PathOf(CostKeys.Application), ApplicationCostKeys.Factor.Name);
-        if (experiment.Application is null || stated.Has(path))
+        if (experiment.OwnApplication() is null || stated.Has(path))
             yield break;
         Stated<double> factor = ApplicationCosts.FactorIn(table);
         (double uncertainty, string source) = experiment.Costs.ApplicationGuess is null

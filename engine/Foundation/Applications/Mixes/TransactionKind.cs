@@ -20,16 +20,22 @@ public sealed record TransactionKind(string Name, double Share, ByteCount Size)
     /// <summary>The number of hot accounts; at least 1. They are the first accounts, so kinds share them.</summary>
     public int HotAccounts { get; init; } = 1;
 
-    /// <summary>The share of this kind whose last write is a hot account, from 0 to 1.</summary>
+    /// <summary>The share of this kind whose last write is a hot account, from 0 to 1. If it changes no account, the hot one only stands
+    /// for conflicts among its records.</summary>
     public double HotShare { get; init; }
 
+    /// <summary>What it does with records.</summary>
+    public RecordUse Records { get; init; }
+
     /// <summary>Whether a plain transfer of a size has the same cost.</summary>
-    public bool IsTransferOf(ByteCount size) => this is { CpuNs: 0, Reads: 0, Writes: 2 } && Size == size;
+    public bool IsTransferOf(ByteCount size) => this is { CpuNs: 0, Reads: 0, Writes: 2, Records.Named: 0 } && Size == size;
 
     /// <summary>Draws the accounts of a transaction of this kind. The signer is the first that it changes.</summary>
     public void NameAccounts(TransactionDraft draft)
     {
         bool isHot = HotShare > 0 && draft.Draws.NextDouble() < HotShare;
+        if (isHot && Writes == 0)
+            draft.Writes(draft.NextNumber(HotAccounts));
         for (int write = 0; write < Writes; write++)
         {
             if (isHot && write == Writes - 1)

@@ -15,6 +15,9 @@ public sealed record TransactionMix(IReadOnlyList<TransactionKind> Kinds)
     /// <summary>The size of the largest transaction without its signature. Unless it is set, it is the size of the largest kind.</summary>
     public ByteCount LargestSize { get => field.Bytes > 0 ? field : new(Kinds.Max(kind => kind.Size.Bytes)); init; }
 
+    /// <summary>Whether one of its kinds names records.</summary>
+    public bool HasRecords() => Kinds.Any(kind => kind.Records.Named > 0);
+
     /// <summary>The mean of a figure over all transactions.</summary>
     public double Mean(Func<TransactionKind, double> figure) => Kinds.Sum(kind => kind.Share * figure(kind));
 

@@ -17,6 +17,13 @@ public readonly record struct RecordLimits(int ValueBytesMax, int KeysMax)
     /// calls of one batch can name, in bytes.</summary>
     public const int BatchBytesMax = 8_000_000;
 
+    /// <summary>The most bytes of changed records that a node lets wait for a checkpoint. They are on the managed heap, of which a small
+    /// node has much less than of write buffers.</summary>
+    public const int ChangedBytesMax = 32_000_000;
+
+    /// <summary>Guess: the bytes that a changed record takes in memory beside its key and value.</summary>
+    public const int OverheadBytes = 160;
+
     /// <summary>Whether there are records.</summary>
     public bool HasRecords => ValueBytesMax > 0;
 

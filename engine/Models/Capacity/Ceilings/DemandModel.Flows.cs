@@ -136,7 +136,7 @@ internal sealed partial class DemandModel
                 container.Role == NodeRole.Slim ? double.PositiveInfinity : _layout.StoreOf(c).CheckpointTransactionsMax);
             if (_layout.StoreOf(c).Whole is { } whole)
                 WriteWhole(demand, c, whole);
-            else if (_experiment.Storage.Engine != StateEngine.Memory)
+            if (_layout.StoreOf(c) is { Whole: null } or { Records: not null } && _experiment.Storage.Engine != StateEngine.Memory)
                 Charge(demand, c, Work.Checkpoints,
                     nodes * Math.Min(batches, demand.Tps / timely) * _layout.StoreOf(c).CheckpointNs(_costs.Node, timely), !isValidator);
             if (container.Role == NodeRole.Slim)
@@ -154,7 +154,7 @@ internal sealed partial class DemandModel
                 OnLoop(demand, Layout.All(c), Work.Applying, batches * nodes * Cost(NodeCost.EntryConstant), !isValidator);
                 OnLoop(demand, Layout.All(c), Work.Applying,
                     nodes * demand.Tps * model.LookupsAt(timely) * Cost(NodeCost.LookUpPerAccount), !isValidator);
-                double copied = model.Pages > 0 ? StoreDemand.Of(model, timely).LoggedBytes : 0;
+                double copied = model.Pages > 0 ? StoreDemand.Of(model.OfAccounts(), timely).LoggedBytes : 0;
                 OnLoop(demand, Layout.All(c), Work.Checkpoints, nodes * demand.Tps * copied * Cost(NodeCost.CheckpointCopyPerByte),
                     !isValidator);
                 demand.Allocated[c] += nodes * demand.Tps * Cost(NodeCost.AllocationPerTransaction);
@@ -202,6 +202,7 @@ internal sealed partial class DemandModel
         double cpu = whole.CpuNs(_costs.Node);
         double writing = (cpu / 1e9) + (whole.Syncs * disk.SyncLatency.Seconds) + (writers * (whole.Bytes / disk.Writes.BytesPerSecond));
         double due = Math.Clamp(whole.Interval.Seconds * demand.Batches, 1, whole.Entries) / demand.Batches;
+        due = Math.Min(due, _layout.StoreOf(container).CheckpointTransactionsMax / demand.Tps); // Changed records make it early.
         double rate = _containers[container].Nodes.Count / Math.Max(due, writing);
         Charge(demand, container, Work.Checkpoints, rate * cpu, _containers[container].Role != NodeRole.Validator);
         demand.Durable[index] += rate * whole.Bytes;

@@ -30,7 +30,7 @@ internal sealed partial class DemandModel
     /// <summary>The account of a query costs the store as much as an account of a transaction.</summary>
     private void ReadQueried(Demand demand, Party node, double groups, double size)
     {
-        StoreModel store = _layout.StoreOf(node.Container);
+        StoreModel store = _layout.StoreOf(node.Container).OfAccounts();
         if (store.ReadsPerTransaction <= 0)
             return;
         double transactions = groups * size / store.ReadsPerTransaction;

@@ -15,7 +15,7 @@ internal sealed partial class ResourceList
             yield break;
         (NodeId node, int container, double share) = _layout.Origins.MaxBy(origin => origin.Share);
         yield return ApplyingBetweenQueries(traffic, node, share);
-        if (_layout.StoreOf(container) is { ReadsPerTransaction: > 0 } store)
+        if (_layout.StoreOf(container) is var store && store.OfAccounts().ReadsPerTransaction > 0)
             yield return ReadsWithQueries(store, node, share * _experiment.Workload.QueriesPerTransaction);
     }
 

@@ -103,11 +103,14 @@ internal sealed partial class ResourceList
     {
         StoreModel store = _layout.StoreOf(container);
         DiskModel disk = _layout.DiskUsedBy(container);
-        if (store.Whole is { } whole)
-            return (whole.CpuNs(_experiment.Costs.Node) / 1e9, _experiment.Storage.Sync == SyncMode.None
-                ? 0 : (whole.Syncs * disk.SyncLatency.Seconds) + (whole.Bytes / disk.Writes.BytesPerSecond));
-        return (store.CheckpointNs(_experiment.Costs.Node, store.CheckpointTransactionsMax) / 1e9, _experiment.Storage.Sync == SyncMode.None
-            ? 0 : disk.SyncLatency.Seconds + (store.ChangedBytes(store.CheckpointTransactionsMax) / disk.Writes.BytesPerSecond));
+        (double cpuNs, double seconds) = store.Whole is not { } whole ? (0, 0)
+            : (whole.CpuNs(_experiment.Costs.Node), (whole.Syncs * disk.SyncLatency.Seconds) + (whole.Bytes / disk.Writes.BytesPerSecond));
+        if (store is { Whole: null } or { Records: not null })
+        {
+            cpuNs += store.CheckpointNs(_experiment.Costs.Node, store.CheckpointTransactionsMax);
+            seconds += disk.SyncLatency.Seconds + (store.ChangedBytes(store.CheckpointTransactionsMax) / disk.Writes.BytesPerSecond);
+        }
+        return (cpuNs / 1e9, _experiment.Storage.Sync == SyncMode.None ? 0 : seconds);
     }
 
     private double ValidatorsPaused(Demand demand) => demand.Paused.Where((_, c) => _layout.Validators[c] > 0).Max();

@@ -66,7 +66,8 @@ internal sealed partial class ResourceList
         if (_layout.Origins.Length > 1)
             yield return EventLoop(Resources.StreamLoop, d => Loops(d, _ => 1)) with { BoundsCommits = false };
         if (_experiment.Storage.Engine != StateEngine.Memory)
-            yield return _experiment.Storage.WritesWholeCheckpoints ? WholeCheckpoints() : Checkpoints();
+            yield return _experiment.Storage.WritesWholeCheckpoints && !_experiment.RecordLimits().HasRecords ? WholeCheckpoints()
+                : Checkpoints();
     }
 
     private static ResourceModel Gateway(ClientTraffic traffic, double cores, int gateways) => new()

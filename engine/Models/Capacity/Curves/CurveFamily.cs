@@ -64,7 +64,7 @@ public sealed record CurveFamily(string Name, string InputLabel, IReadOnlyList<(
 
     private static CurveFamily BatchSize(ExperimentDefinition scenario) =>
         new("batch-size", "largest batch, transactions", [.. new[] { 10, 100, 1_000, 10_000, 100_000 }
-        .Select(size => ((double)size, scenario with { Batching = scenario.Batching with { MaxTransactions = size } }))]);
+        .Select(size => ((double)size, scenario.WithBatchesOf(size)))]);
 
     private static CurveFamily RoundTrip(ExperimentDefinition scenario) =>
         new("round-trip", "round trip between containers, ms", [.. new[] { 0.2, 0.5, 2, 10, 40, 100 }

@@ -16,8 +16,8 @@ public static class Horizon
     /// <summary>A time of failure is found to this part of itself.</summary>
     private const double Resolution = 1e-3;
 
-    /// <summary>The horizon where none is stated: <see cref="Default"/>, or the time until archives are full.</summary>
-    public static Duration DefaultFor(ExperimentDefinition scenario) => Duration.Max(Default, scenario.Storage.Retention ?? Duration.Zero);
+    /// <summary>The horizon where none is stated: <see cref="Default"/>, or <see cref="Ageing.HorizonMin"/>.</summary>
+    public static Duration DefaultFor(ExperimentDefinition scenario) => Duration.Max(Default, Ageing.HorizonMin(scenario));
 
     /// <summary>Judges a load.</summary>
     /// <param name="experiment">A steady load, as <see cref="Search.SteadyLoad.At"/> makes it, with the service level.</param>
@@ -25,7 +25,12 @@ public static class Horizon
     /// <param name="horizon">How far to look ahead; positive.</param>
     /// <exception cref="ArgumentOutOfRangeException">The horizon is not positive.</exception>
     /// <exception cref="ArgumentException">The result has no steadiness series.</exception>
-    public static HorizonVerdict Judge(ExperimentDefinition experiment, RunResult result, Duration horizon)
+    public static HorizonVerdict Judge(ExperimentDefinition experiment, RunResult result, Duration horizon) =>
+        Judge(experiment, result, horizon, knees: null);
+
+    /// <summary>The same with the simulated knees of a growing state. Without them, only the ceilings say when it has grown too
+    /// much.</summary>
+    internal static HorizonVerdict Judge(ExperimentDefinition experiment, RunResult result, Duration horizon, AgedKnees? knees)
     {
         ArgumentNullException.ThrowIfNull(experiment);
         ArgumentNullException.ThrowIfNull(result);
@@ -50,7 +55,7 @@ public static class Horizon
             debt is null ? null : new HorizonEnd(HorizonLimit.Merging,
                 Math.Max(0, pace.LoadedSeconds - experiment.Duration.Seconds) + debt.SecondsToFull,
                 $"merges on {debt.Series.Where} are so far behind that its store stops writes"),
-            Outgrown(experiment, pace, stored, seconds),
+            knees is null ? Outgrown(experiment, pace, seconds) : Outgrown(experiment, knees),
         ];
         var verdict = new HorizonVerdict
         {
@@ -122,19 +127,30 @@ public static class Horizon
         }
     }
 
-    /// <summary>New accounts make the cache hit less and merges cost more, until a ceiling is below the load.</summary>
-    private static HorizonEnd? Outgrown(ExperimentDefinition experiment, SteadyPace pace, StoredGrowth stored, double seconds)
+    /// <summary>The state grows until a ceiling is below the load.</summary>
+    private static HorizonEnd? Outgrown(ExperimentDefinition experiment, SteadyPace pace, double seconds)
     {
-        Workload load = experiment.Workload;
-        if (load.Accounts.Existing >= 1 || !experiment.Storage.IsOnDisk || Below(pace.LoadedSeconds) is not null
-            || Below(seconds) is not { } ceiling)
+        var ageing = new Ageing(experiment, pace.Tps);
+        if (!Ageing.Grows(experiment) || Below(pace.LoadedSeconds) is not null || Below(seconds) is not { } ceiling)
             return null;
         return When(t => Below(t) is not null, seconds, HorizonLimit.State,
             $"the state has grown so much that the ceiling `{ceiling.Resource}` of {ceiling.Where} is below the load");
 
-        Ceiling? Below(double time) => CeilingLadder
-            .Of(experiment with { Workload = load with { Accounts = load.Accounts with { Existing = stored.Existing(time) } } })
-            .FirstOrDefault(c => c.Tps < pace.Tps);
+        Ceiling? Below(double time) => ageing.LowestAt(time) is { } lowest && lowest.Tps < pace.Tps ? lowest : null;
+    }
+
+    /// <summary>The state grows until the highest load is below the load. Two searches for the same knee differ a little.</summary>
+    private static HorizonEnd? Outgrown(ExperimentDefinition experiment, AgedKnees knees)
+    {
+        double tps = Math.Min(experiment.Workload.PeakRate, knees.Young);
+        if (knees.Old * Search.FirstKneeSearch.Resolution >= knees.Young)
+            return null;
+        var ageing = new Ageing(experiment, tps);
+        Func<double, double> highest = ageing.Highest(knees);
+        return When(t => highest(t) < tps, knees.Seconds, HorizonLimit.State, "") is not { } end ? null : end with
+        {
+            Cause = $"the state has grown to {NumberFormat.DiskSize(ageing.StateBytesAt(end.Seconds))}, and the load is no longer sustained",
+        };
     }
 
     /// <summary>Finds when something begins that then stays; null if it has not begun at the horizon.</summary>

@@ -60,7 +60,7 @@ public enum HorizonLimit
     /// <summary>So much state waits to be merged that the store stops writes.</summary>
     Merging,
 
-    /// <summary>The state has grown until a ceiling is below the load.</summary>
+    /// <summary>The state has grown until the load is no longer sustained.</summary>
     State,
 }
 

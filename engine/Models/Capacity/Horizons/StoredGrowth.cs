@@ -10,8 +10,7 @@ namespace Aurigraph.Capacity.Horizons;
 /// <param name="lags">The nodes that fall behind.</param>
 internal sealed class StoredGrowth(ExperimentDefinition experiment, SteadyPace pace, IReadOnlyList<LagTrend> lags)
 {
-    private TouchedAccounts Touched =>
-        field ??= new(new AccountPopularity(experiment.Workload.Accounts.Count, experiment.Workload.Accounts.Zipf));
+    private readonly Ageing _ageing = new(experiment, pace.Tps);
 
     /// <summary>Entries in the log of a validator. It keeps those since the last durable checkpoint, the retained ones and a step of
     /// compaction. Any validator may be the one that serves a lagging node, and keeps more for it.</summary>
@@ -28,14 +27,6 @@ internal sealed class StoredGrowth(ExperimentDefinition experiment, SteadyPace p
         double kept =
             Math.Max(retained + (pace.EntriesPerSecond * CheckpointSeconds), Math.Min(lag, LagTrend.KeptForSubscribers * retained));
         return Math.Min(all, kept + (LagTrend.CompactionStep * retained));
-    }
-
-    /// <summary>The part of the accounts that exists, from 0 to 1.</summary>
-    public double Existing(double seconds)
-    {
-        Accounts accounts = experiment.Workload.Accounts;
-        return accounts.Existing >= 1 || !experiment.Storage.IsOnDisk ? accounts.Existing : accounts.Existing
-            + ((1 - accounts.Existing) * Touched.Among(pace.Tps * seconds * experiment.Costs.StoreReadsPerTransaction) / accounts.Count);
     }
 
     /// <summary>Bytes of the state of one node on disk. A node with balances in memory stores only those, but the user's accounts keep
@@ -55,11 +46,11 @@ internal sealed class StoredGrowth(ExperimentDefinition experiment, SteadyPace p
     public DiskOutlook On(DiskRoom disk, double seconds)
     {
         // What a validator keeps for lagging nodes yields to everything else, so it never fills a disk of a given size.
-        (double existing, double log) = (Existing(seconds), Log(seconds, forLaggards: disk.Size is null));
+        (ExperimentDefinition aged, double log) = (_ageing.At(seconds), Log(seconds, forLaggards: disk.Size is null));
         double archive = Archive(seconds);
         return new DiskOutlook(disk.Owner, disk.Size?.Bytes,
             disk.Containers.Sum(c => c.Nodes.Count * (c.Role == NodeRole.Validator ? log : DiskFootprint.SegmentBytes)),
-            disk.Containers.Sum(c => c.Nodes.Count * State(experiment, c, existing)),
+            disk.Containers.Sum(c => c.Nodes.Count * State(aged, c, aged.Workload.Accounts.Existing)),
             disk.Containers.Where(DiskFootprint.Archives).Sum(c => c.Nodes.Count * archive)) { SizeKey = disk.SizeKey };
     }
 

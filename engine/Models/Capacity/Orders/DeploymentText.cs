@@ -51,7 +51,8 @@ internal static class DeploymentText
         Host host = design.Deployment.HostOf(c)!;
         // A stated budget would switch the model of a process's memory off.
         bool statesBudget = !design.ModelsProcessMemory;
-        bool hasCache = design.Storage.IsOnDisk || design.Storage.Engine == StateEngine.Memory;
+        ByteCount? cache = design.Storage.IsOnDisk || design.Storage.Engine == StateEngine.Memory ? c.StateCache
+            : c.RecordCache > ByteCount.Zero ? c.RecordCache : null;
         return Group(
             ("role", Lower(c.Role)), ("host", Name(c.Host)), ("nodes", c.Nodes.Count), ("cores", c.Cores), ("memory", c.Memory),
             ("region", c.Region == host.Region ? null : Name(c.Region)), ("zone", c.Zone == host.Zone ? null : Name(c.Zone)),
@@ -59,7 +60,7 @@ internal static class DeploymentText
             ("cpuLimit", c.CpuLimit == CpuLimit.Quota ? "quota" : null), ("follow", c.Role == NodeRole.Slim ? Lower(c.Follow) : null),
             ("disk", c.DiskSize is null ? null : Group(("size", c.DiskSize))),
             ("volume", c.Volume is { } volume ? Of(volume) : null), ("dataPath", Name(c.DataPath)),
-            ("storage", Group(("cache", hasCache ? c.StateCache : null), ("writeBuffer", c.WriteBuffer), ("writeBuffers", c.WriteBuffers))),
+            ("storage", Group(("cache", cache), ("writeBuffer", c.WriteBuffer), ("writeBuffers", c.WriteBuffers))),
             ("runtime", statesBudget ? Group(("base", c.RuntimeBase)) : null),
             ("node", Group(("threads", c.Threads), ("threadStack", statesBudget ? c.ThreadStack : null))));
     }

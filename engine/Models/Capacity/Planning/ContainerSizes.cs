@@ -29,15 +29,23 @@ internal sealed class ContainerSizes(DesignSpace space, Shortage shortage)
         return new ByteCount(Math.Max(1, (long)Math.Ceiling(Math.Min(bytes, MemoryBytesMax) / step)) * step);
     }
 
-    /// <summary>Doubles the cache of a container until no read of an account misses it.</summary>
-    /// <param name="experiment">A design with accounts on disk.</param>
+    /// <summary>Doubles the cache of a container until no read of an account or a record misses it.</summary>
+    /// <param name="experiment">A design with accounts on disk, or with records.</param>
     /// <param name="container">One of its containers.</param>
-    public static ByteCount WholeCache(ExperimentDefinition experiment, Container container)
+    public static ByteCount WholeCache(ExperimentDefinition experiment, Container container) =>
+        CacheWithout(experiment, container, store => store.DiskReadsPerTransaction > 0);
+
+    /// <summary>Doubles the cache of a container until it holds the filters and indexes of its records.</summary>
+    public static ByteCount IndexCache(ExperimentDefinition experiment, Container container) =>
+        CacheWithout(experiment, container, store => store.Records?.IndexBlocks > 0);
+
+    private static ByteCount CacheWithout(ExperimentDefinition experiment, Container container, Func<StoreModel, bool> reads)
     {
-        while (container.Role != NodeRole.Slim && container.StateCache.Bytes < MemoryBytesMax / 4
-            && StoreModel.Of(experiment, container).DiskReadsPerTransaction > 0)
-            container = container with { StateCache = new ByteCount(Math.Max(64_000_000, 2 * container.StateCache.Bytes)) };
-        return container.StateCache;
+        ByteCount cache = container.CacheIn(experiment.Storage);
+        while (container.Role != NodeRole.Slim && cache.Bytes < MemoryBytesMax / 4
+            && reads(StoreModel.Of(experiment, container.WithCache(experiment.Storage, cache))))
+            cache = new ByteCount(Math.Max(64_000_000, 2 * cache.Bytes));
+        return cache;
     }
 
     /// <summary>Adds memory, and makes each host as large as its containers.</summary>

@@ -87,12 +87,23 @@ internal sealed record Design(ExperimentDefinition Experiment, IReadOnlyList<int
         return (With(e => e with { Deployment = e.Deployment with { Containers = containers } }) with { Counts = counts }).WithBalances();
     }
 
-    /// <summary>Sets where accounts are held, and how often they are written whole. Accounts that move to the disk get a small
-    /// cache.</summary>
+    /// <summary>Gives the state stores other caches, as far as they look anything up.</summary>
+    public Design WithCaches(Func<Container, ByteCount> cache) => !Experiment.LooksUpState() ? this
+        : WithContainers(c => c.Role == NodeRole.Slim && !Experiment.Storage.IsOnDisk ? c : c.WithCache(Experiment.Storage, cache(c)));
+
+    /// <summary>Sets where accounts are held, and how often they are written whole. Accounts that move to the disk get a small cache, and
+    /// records keep theirs.</summary>
     public Design WithState(StateMode state, Duration? checkpoints) =>
         (state, checkpoints) == (Experiment.Storage.State, Experiment.Storage.CheckpointInterval) ? this
         : With(e => e with { Storage = e.Storage with { State = state, CheckpointInterval = checkpoints } })
-            .WithContainers(c => Experiment.Storage.IsOnDisk ? c : c with { StateCache = new ByteCount(64_000_000) }).WithBalances();
+            .WithContainers(c => WithCacheFor(state, c)).WithBalances();
+
+    private Container WithCacheFor(StateMode state, Container container)
+    {
+        bool keepsRecords = Experiment.RecordLimits().HasRecords && container.Role != NodeRole.Slim;
+        ByteCount cache = Experiment.Storage.IsOnDisk || keepsRecords ? container.CacheIn(Experiment.Storage) : new ByteCount(64_000_000);
+        return container with { StateCache = cache, RecordCache = keepsRecords && state == StateMode.Memory ? cache : ByteCount.Zero };
+    }
 
     /// <summary>With accounts in memory, the balances of its nodes take the place of a container's cache.</summary>
     private Design WithBalances()
@@ -100,7 +111,7 @@ internal sealed record Design(ExperimentDefinition Experiment, IReadOnlyList<int
         (StorageSettings storage, long accounts) = (Experiment.Storage, Experiment.Workload.Accounts.Count);
         long ofNode = storage.WritesWholeCheckpoints ? WholeCheckpoint.MemoryOf(accounts, storage.Nonces).Bytes : sizeof(long) * accounts;
         return storage.IsOnDisk || storage.Engine == StateEngine.Memory ? this : WithContainers(
-            c => c with { StateCache = new ByteCount(c.Role == NodeRole.Slim ? 0 : ofNode * c.Nodes.Count / c.Processes) });
+            c => c with { StateCache = c.RecordCache + new ByteCount(c.Role == NodeRole.Slim ? 0 : ofNode * c.Nodes.Count / c.Processes) });
     }
 
     /// <summary>A runtime base that the scenario does not state follows the nodes of a process.</summary>

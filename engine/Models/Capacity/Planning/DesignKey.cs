@@ -102,12 +102,17 @@ internal sealed record DesignKey(string Path, Func<Design, string> Text, Func<De
         yield return Key("memory", c => Plain(c.Memory), (from, to) => to with { Memory = from.Memory });
         yield return Key("disk.size", c => c.DiskSize?.ToString() ?? Unused, (from, to) => to with { DiskSize = from.DiskSize });
         yield return Key("follow", c => Lower(c.Follow), (from, to) => to with { Follow = from.Follow });
-        yield return new($"{path}.storage.cache", d => d.Experiment.Storage.IsOnDisk ? Plain(d.Entry(index).StateCache) : Unused,
-            (from, to) => !to.Experiment.Storage.IsOnDisk ? to
-                : from.Experiment.Storage.IsOnDisk ? to.WithEntry(index, c => c with { StateCache = from.Entry(index).StateCache })
+        yield return new($"{path}.storage.cache", d => CacheOf(d, index) is { } cache ? Plain(cache) : Unused,
+            (from, to) => CacheOf(to, index) is null ? to
+                : CacheOf(from, index) is { } cache ? to.WithEntry(index, c => c.WithCache(to.Experiment.Storage, cache))
                 : CopyState(from, to));
         yield return Key("storage.writeBuffer", c => Plain(c.WriteBuffer), (from, to) => to with { WriteBuffer = from.WriteBuffer });
     }
+
+    /// <summary>The cache of an entry; null if its containers have none.</summary>
+    private static ByteCount? CacheOf(Design design, int index) =>
+        design.Experiment.Storage.IsOnDisk || design.Entry(index).RecordCache > ByteCount.Zero
+            ? design.Entry(index).CacheIn(design.Experiment.Storage) : null;
 
     private static Design CopyState(Design from, Design to) =>
         to.WithState(from.Experiment.Storage.State, from.Experiment.Storage.CheckpointInterval);

@@ -28,7 +28,7 @@ internal static class FlowLimits
     /// <summary>Lets batches close by their timer and not by their count, even if one node admits the whole rate.</summary>
     public static Design WithRoomInBatches(Design design, double tps) => design.With(e =>
         tps * e.Batching.MaxDelay.Seconds is var arriving && arriving <= e.Batching.MaxTransactions ? e
-        : e with { Batching = e.Batching with { MaxTransactions = (int)Math.Min(1e6, Math.Pow(10, Math.Ceiling(Math.Log10(arriving)))) } });
+        : e.WithBatchesOf((int)Math.Min(1e6, Math.Pow(10, Math.Ceiling(Math.Log10(arriving))))));
 
     /// <summary>Raises the limit behind an overloaded resource. Changes nothing if there is none.</summary>
     /// <param name="design">The design.</param>

@@ -42,9 +42,10 @@ public sealed partial record PlanRules
     /// <summary>When it is cancelled, a search ends with the best design so far.</summary>
     public CancellationToken Deadline { get; init; }
 
-    /// <summary>The time for which the disks of a bill have room: the stated horizon, or else 30 days or a longer retention.</summary>
+    /// <summary>The time for which the disks of a bill have room: the stated horizon, or else 30 days or a longer
+    /// <see cref="Horizons.Ageing.HorizonMin"/>.</summary>
     public Duration HorizonOfBill(ExperimentDefinition scenario) =>
-        Horizon ?? Duration.Max(Duration.FromSeconds(30 * 86_400), scenario.Storage.Retention ?? Duration.Zero);
+        Horizon ?? Duration.Max(Duration.FromSeconds(30 * 86_400), Horizons.Ageing.HorizonMin(scenario));
 
     /// <summary>Whether the host with an index is a server that the user has: its cores and memory are fixed. With a list of machines,
     /// any fixed figure says so, because a machine is replaced whole.</summary>

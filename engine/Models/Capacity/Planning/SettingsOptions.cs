@@ -34,7 +34,7 @@ internal static class SettingsOptions
             Enum.GetValues<DisseminationMode>().Select(mode => Set(e => e with { Consensus = e.Consensus with { Dissemination = mode } })),
             Waits(BatchDelaysMs, scenario.Batching.MaxDelay, limitsFinality)
                 .Select(delay => Set(e => e with { Batching = e.Batching with { MaxDelay = delay } })),
-            [Set(e => e with { Batching = e.Batching with { MaxTransactions = Math.Max(e.Batching.MaxTransactions, LargeBatch) } })],
+            [Set(e => e.WithBatchesOf(Math.Max(e.Batching.MaxTransactions, LargeBatch)))],
             Waits([0, 10], scenario.Consensus.AppendDelay, limitsFinality)
                 .Select(delay => Set(e => e with { Consensus = e.Consensus with { AppendDelay = delay } })),
             scenario.Workload.Mix is null ? [] : [Set(WithThreadForEachCore)],
@@ -77,17 +77,17 @@ internal static class SettingsOptions
     private static IEnumerable<Func<Design, Design>> States(ExperimentDefinition scenario) =>
         scenario.Storage is { Engine: StateEngine.Memory } or { Nonces: NonceRule.Ordered } ? [] :
         [
-            design => design.WithState(StateMode.Memory, Design.CheckpointIntervalFor(scenario)),
-            design => design.WithState(StateMode.Memory, null),
+            design => WithLargestCaches(design.WithState(StateMode.Memory, Design.CheckpointIntervalFor(scenario))),
+            design => WithLargestCaches(design.WithState(StateMode.Memory, null)),
             design => WithLargestCaches(design.WithState(StateMode.Disk, null)),
         ];
 
     private static Design WithLargestCaches(Design design) =>
-        design.WithContainers(c => c with { StateCache = LargestCache(design.Experiment, c) });
+        design.WithCaches(container => LargestCache(design.Experiment, container));
 
     private static ByteCount LargestCache(ExperimentDefinition scenario, Container container)
     {
-        double others = (container with { StateCache = ByteCount.Zero }).FixedMemory.Bytes;
+        double others = container.WithCache(scenario.Storage, ByteCount.Zero).FixedMemory.Bytes;
         double room = ((SearchConstants.FixedShare * container.Memory.Bytes) - others) / container.Processes;
         double useful = ContainerSizes.WholeCache(scenario, container).Bytes;
         return new ByteCount(Math.Max(1, (long)(Math.Min(room, useful) / Megabyte)) * Megabyte);

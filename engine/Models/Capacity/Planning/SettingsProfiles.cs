@@ -32,6 +32,8 @@ internal static class SettingsProfiles
     private static Change[] States(ExperimentDefinition scenario, PlanRules rules)
     {
         Change stated = design => design, inMemory = design => design.WithState(StateMode.Memory, Design.CheckpointIntervalFor(scenario));
+        if (scenario.RecordLimits().HasRecords)
+            return [.. StatesWithRecords(scenario)];
         if (scenario.Storage is { Engine: StateEngine.Memory } or { Nonces: NonceRule.Ordered })
             return [stated];
         if (scenario.Storage.IsOnDisk && rules.Fixes("storage.state"))
@@ -40,8 +42,19 @@ internal static class SettingsProfiles
             ? [stated, inMemory, design => design.WithState(StateMode.Memory, null)] : [stated, inMemory];
     }
 
-    private static Design WithWholeCache(Design design) =>
-        design.WithContainers(c => c with { StateCache = ContainerSizes.WholeCache(design.Experiment, c) });
+    /// <summary>Records need a cache wherever the accounts are. They make whole checkpoints frequent, so no design changes to those.
+    /// </summary>
+    private static IEnumerable<Change> StatesWithRecords(ExperimentDefinition scenario)
+    {
+        Change[] places = scenario.Storage.Nonces == NonceRule.Ordered ? [design => design]
+            : [design => design, design => design.WithState(StateMode.Memory, null)];
+        Change[] caches = [design => design, WithIndexCache, WithWholeCache];
+        return from place in places from cache in caches select (Change)(design => cache(place(design)));
+    }
+
+    private static Design WithIndexCache(Design design) => design.WithCaches(c => ContainerSizes.IndexCache(design.Experiment, c));
+
+    private static Design WithWholeCache(Design design) => design.WithCaches(c => ContainerSizes.WholeCache(design.Experiment, c));
 
     /// <summary>From the quickest to the one with the fewest writes, which suits disks with slow syncs.</summary>
     private static IEnumerable<Change> Paces(DesignSpace space)

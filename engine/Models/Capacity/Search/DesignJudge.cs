@@ -115,10 +115,12 @@ public sealed class DesignJudge(IProbeRunner runner, CapacitySettings settings, 
             ? Task.FromResult(Without(CapacityOutcome.Unbounded,
                 Text($"the service level still holds at {knee:0} transactions per second, the highest rate tried")))
             : AtKneeAsync(first, knee, cancellation);
-        Task<HorizonVerdict> horizon = HorizonProbe.JudgeAsync(runner.For(ProbePurpose.Load), settings, design, first, cancellation);
+        Task<(HorizonVerdict, CapacityCurve?)> horizon =
+            HorizonProbe.JudgeAsync(runner.For(ProbePurpose.Load), settings, design, first, cancellation);
         await Task.WhenAll(found, horizon).ConfigureAwait(false);
+        (HorizonVerdict verdict, CapacityCurve? byAge) = await horizon.ConfigureAwait(false);
         return await found.ConfigureAwait(false)
-            with { Horizon = await horizon.ConfigureAwait(false), FallbackReason = first.FallbackReason };
+            with { Horizon = verdict, Curves = byAge is null ? [] : [byAge], FallbackReason = first.FallbackReason };
     }
 
     /// <summary>The probe at the lowest load above a knee that failed; null if another search made it.</summary>

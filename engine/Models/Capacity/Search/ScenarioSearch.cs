@@ -83,7 +83,7 @@ public sealed class ScenarioSearch
             Gains = (await limit.ConfigureAwait(false)).Gains,
             Inputs = await inputs.ConfigureAwait(false),
             Probes = _judge.Probes,
-            Curves = [.. await curves.ConfigureAwait(false)],
+            Curves = [.. (await judged.ConfigureAwait(false)).Curves, .. await curves.ConfigureAwait(false)],
         };
     }
 

@@ -87,7 +87,8 @@ public sealed record ScenarioCapacity
     /// <summary>Every simulation of the search, by rising rate.</summary>
     public required IReadOnlyList<Probe> Probes { get; init; }
 
-    /// <summary>Further curves besides finality against load; empty when not requested.</summary>
+    /// <summary>Further curves besides finality against load: the one against the age if the state grows, and those of a thorough
+    /// study.</summary>
     public required IReadOnlyList<CapacityCurve> Curves { get; init; }
 
     /// <summary>The capacity over draws of all uncertain inputs; null when no input is uncertain or draws were not requested.</summary>
@@ -226,11 +227,14 @@ public sealed record CapacityCurve
     /// <summary>The quantity on the vertical axis, with its unit.</summary>
     public required string OutputLabel { get; init; }
 
-    /// <summary>Simulated points, by rising X.</summary>
+    /// <summary>The points, by rising X.</summary>
     public required IReadOnlyList<CurvePoint> Points { get; init; }
 
     /// <summary>The fitted law; null when none was fitted.</summary>
     public required CurveFit? Fit { get; init; }
+
+    /// <summary>The load under which the curve was derived, in transactions per second; null if it depends on none.</summary>
+    public double? Level { get; init; }
 }
 
 /// <summary>A point of a curve.</summary>

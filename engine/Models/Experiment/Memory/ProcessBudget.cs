@@ -267,7 +267,8 @@ public sealed record ProcessBudget
     private static long MemoryPerNode(Container container) => container.Memory.Bytes / container.Nodes.Count;
 
     private static long CachePerNode(ExperimentDefinition experiment, Container container) =>
-        experiment.LooksUpState() ? container.StateCache.Bytes * container.Processes / container.Nodes.Count : CacheBytesMin;
+        experiment.LooksUpState() ? container.CacheIn(experiment.Storage).Bytes * container.Processes / container.Nodes.Count
+            : CacheBytesMin;
 
     private static long WriteBuffersPerNode(Container container) =>
         (container.WriteBuffer * container.WriteBuffers).Bytes * container.Processes / container.Nodes.Count;

@@ -151,10 +151,11 @@ public sealed class ProcessFootprint
         _recentTransactions = (_recentTransactions * Math.Max(0, 1 - intervals)) + (load.Transactions / Math.Max(1, intervals));
         // A checkpoint begins when its time has come, or when the changes take half of what may wait for the disk.
         double bySize = Math.Min(_buffersBytes, Budget.StateBuffer.Bytes) / 2 / _experiment.StateBytesPerTransaction.Bytes;
+        bySize = Math.Min(bySize, _store.Records?.CheckpointTransactionsMax ?? bySize);
         double transactions = Math.Max(1, Math.Min(_recentTransactions, bySize));
         double checkpoint = _store.ChangedBytes(transactions);
-        if (_experiment.Storage.IsOnDisk)
-            checkpoint *= 1 + (StoreModel.BufferEntryBytes / _experiment.Storage.AccountSize);
+        if (_experiment.LooksUpState())
+            checkpoint *= 1 + (StoreModel.BufferEntryBytes / (_store.Records?.Load.WrittenRowBytes ?? _experiment.Storage.AccountSize));
         double most = _bufferedBytes + (checkpoint * load.Transactions / transactions);
         _bufferedBytes = most % _flushBytes;
         _flushedBytes += most - _bufferedBytes;
@@ -189,13 +190,23 @@ public sealed class ProcessFootprint
         (StorageSettings storage, Accounts accounts) = (_experiment.Storage, _experiment.Workload.Accounts);
         if (!_keepsAccounts)
             return 0;
-        if (_store.Whole is not null)
-            return (double)WholeCheckpoint.MemoryOf(accounts.Count, storage.Nonces).Bytes * nodes;
-        if (_store.Touched is not { } touched)
-            return (double)sizeof(long) * accounts.Count * nodes;
-        double untouched = 1 - (touched.Among(_transactions * _store.ReadsPerTransaction) / accounts.Count);
+        if (_store.Touched is { } touched)
+            return Math.Min(Budget.Cache.Bytes, nodes * (AccountBlockBytes(touched) + RecordBlockBytes()));
+        double balances = _store.Whole is null ? (double)sizeof(long) * accounts.Count
+            : WholeCheckpoint.MemoryOf(accounts.Count, storage.Nonces).Bytes;
+        return (balances * nodes) + Math.Min(Budget.Cache.Bytes, nodes * RecordBlockBytes());
+    }
+
+    /// <summary>Each lookup of a record counts as one of another block, until all blocks have been read.</summary>
+    private double RecordBlockBytes() => _store.Records is not { Load: var load } records ? 0
+        : Math.Min(_transactions * load.Named * records.BlockBytes, load.StoredBytes + _flushedBytes);
+
+    private double AccountBlockBytes(TouchedAccounts touched)
+    {
+        (StorageSettings storage, Accounts accounts) = (_experiment.Storage, _experiment.Workload.Accounts);
+        double untouched = 1 - (touched.Among(_transactions * _store.OfAccounts().ReadsPerTransaction) / accounts.Count);
         double perBlock = Math.Max(1, StoreModel.BlockBytes / storage.AccountSize);
         double read = storage.DataSize.Bytes * (1 - (untouched > 0 ? DeterministicMath.Pow(untouched, perBlock) : 0));
-        return Math.Min(Budget.Cache.Bytes, nodes * ((read * accounts.Existing) + Math.Min(read, _flushedBytes)));
+        return (read * accounts.Existing) + Math.Min(read, _flushedBytes);
     }
 }

@@ -89,8 +89,19 @@ public sealed record Container
     /// <summary>Memory per thread; 0 unless the scenario states a budget.</summary>
     public required ByteCount ThreadStack { get; init; }
 
-    /// <summary>Memory for the state, per process: the cache of the state store, or all balances if accounts are held in memory.</summary>
+    /// <summary>Memory for the state, per process: the cache of the state store. If accounts are held in memory, it is all balances and
+    /// the <see cref="RecordCache"/>.</summary>
     public required ByteCount StateCache { get; init; }
+
+    /// <summary>The part of <see cref="StateCache"/> that caches records while accounts are held in memory; otherwise zero.</summary>
+    public ByteCount RecordCache { get; init; }
+
+    /// <summary>The cache of the state store, per process; zero if nothing is looked up.</summary>
+    public ByteCount CacheIn(StorageSettings storage) => storage.IsOnDisk ? StateCache : RecordCache;
+
+    /// <summary>The container with another <see cref="CacheIn"/>.</summary>
+    public Container WithCache(StorageSettings storage, ByteCount cache) => storage.IsOnDisk ? this with { StateCache = cache }
+        : this with { StateCache = StateCache - RecordCache + cache, RecordCache = cache };
 
     /// <summary>Size of one write buffer of the state store.</summary>
     public required ByteCount WriteBuffer { get; init; }

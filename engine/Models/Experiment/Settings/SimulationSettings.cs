@@ -42,8 +42,11 @@ public sealed record SimulationSettings(SimulationDetail Detail)
         double executing = nodes - experiment.Deployment.Nodes(NodeRole.Slim).Count();
         double transaction = experiment.TransactionBytes;
         double account = experiment.Storage.IsOnDisk ? BytesPerRow + (CopiesOfRow * experiment.Storage.AccountSize) : BytesPerBalance;
-        return (experiment.ExpectedTransactions() * (BytesInModel + ((nodes + 1) * transaction)))
-            + (executing * experiment.Workload.Accounts.Count * account);
+        double transactions = experiment.ExpectedTransactions();
+        double records = RecordLoad.Of(experiment) is not { } load ? 0
+            : (experiment.SetUp.Records + (transactions * (load.Changes + load.Creates))) * (BytesPerRow + (CopiesOfRow * load.RowBytes));
+        return (transactions * (BytesInModel + ((nodes + 1) * transaction)))
+            + (executing * experiment.Workload.Accounts.Count * account) + (executing * records);
     }
 }
 

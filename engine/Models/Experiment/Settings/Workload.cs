@@ -136,12 +136,19 @@ public sealed record Accounts(long Count, double Zipf)
     /// <summary>The value of <see cref="Records"/> if a scenario states none.</summary>
     public const long UsualRecords = 1_000;
 
+    /// <summary>The highest value of <see cref="AddedRecords"/>. So many of the largest records still have a size that fits into a
+    /// <see cref="ByteCount"/>.</summary>
+    public const long AddedRecordsMax = 8_000_000_000_000;
+
     /// <summary>Share of the accounts that exist when the run starts, from 0 to 1. Each of the others is created by its first transaction,
     /// which makes the state grow.</summary>
     public double Existing { get; init; } = 1;
 
     /// <summary>The number of records that an application is asked to set up beside the accounts; not negative.</summary>
     public long Records { get; init; } = UsualRecords;
+
+    /// <summary>The number of records that the load has added by the time that a projection describes; not negative.</summary>
+    public long AddedRecords { get; init; }
 
     /// <summary>Number of accounts that exist when the run starts.</summary>
     public long AtStart => (long)Math.Round(Count * Existing);

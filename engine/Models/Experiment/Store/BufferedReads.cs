@@ -9,9 +9,8 @@ namespace Aurigraph.Experiment;
 /// <para>Not modelled: the memory of queues under overload, the pages of logs and of the program, and the compactions that LevelDB starts
 /// because of lookups.</para></summary>
 /// <param name="Share">The share of a node's state that is in memory, from 0 to 1.</param>
-/// <param name="HitRatio">The share of the lookups that need no read, from 0 to 1.</param>
-/// <param name="MissBytes">What each of the others reads.</param>
-internal sealed record BufferedReads(double Share, double HitRatio, double MissBytes)
+/// <param name="MissBytes">What a lookup reads if its page is missing.</param>
+internal sealed record BufferedReads(double Share, double MissBytes)
 {
     /// <summary>Linux's default for <c>read_ahead_kb</c>.</summary>
     private static readonly ByteCount UsualReadAhead = new(128 * 1024);
@@ -22,13 +21,11 @@ internal sealed record BufferedReads(double Share, double HitRatio, double MissB
     /// <param name="stateBytes">The size of a node's state on disk.</param>
     public static BufferedReads? Of(ExperimentDefinition experiment, Container container, double stateBytes)
     {
-        (StorageSettings storage, Accounts accounts) = (experiment.Storage, experiment.Workload.Accounts);
+        StorageSettings storage = experiment.Storage;
         if (storage.Engine != StateEngine.LevelDb)
             return null;
         double share = Math.Clamp(FreeBytes(experiment, container) / container.Nodes.Count / Math.Max(1, stateBytes), 0, 1);
-        double hitRatio = CheApproximation.HitRatio(
-            new AccountPopularity(accounts.Count, accounts.Zipf), Math.Max(1, StoreModel.BlockBytes / storage.AccountSize), share);
-        return new BufferedReads(share, hitRatio, Math.Max(StoreModel.BlockBytes, (storage.ReadAhead ?? UsualReadAhead).Bytes));
+        return new BufferedReads(share, Math.Max(StoreModel.BlockBytes, (storage.ReadAhead ?? UsualReadAhead).Bytes));
     }
 
     /// <summary>The store's own cache counts as free, because it holds blocks of the same state.</summary>
@@ -38,7 +35,7 @@ internal sealed record BufferedReads(double Share, double HitRatio, double MissB
         double runtime = experiment.ModelsProcessMemory
             ? (container.Processes * costs.Of(NodeCost.MemoryPerProcess)) + (container.Nodes.Count * costs.Of(NodeCost.MemoryPerNode))
             : container.Processes * (container.RuntimeBase + (container.ThreadStack * container.Threads)).Bytes;
-        ByteCount balances = experiment.Storage.IsOnDisk ? default : container.StateCache;
+        ByteCount balances = container.StateCache - container.CacheIn(experiment.Storage);
         double stores = container.Processes * (balances + (container.WriteBuffer * container.WriteBuffers)).Bytes;
         return (container.Memory.Bytes * BackedShare(experiment.Deployment, container)) - runtime - stores;
     }

@@ -20,20 +20,22 @@ public static class CheApproximation
     /// <param name="share">The part of all blocks that the cache can hold; not negative. From 1 on, it holds all.</param>
     /// <returns>0 to 1.</returns>
     /// <exception cref="ArgumentOutOfRangeException">An argument is out of range.</exception>
-    public static double HitRatio(AccountPopularity popularity, double accountsPerBlock, double share)
+    public static double HitRatio(AccountPopularity popularity, double accountsPerBlock, double share) =>
+        HitRatio(popularity, accountsPerBlock, share, buffered: 0);
+
+    /// <summary>The same behind a write buffer, which answers for the accounts of so many recent writes.</summary>
+    internal static double HitRatio(AccountPopularity popularity, double accountsPerBlock, double share, double buffered)
     {
         if (!(share >= 0))
             throw new ArgumentOutOfRangeException(nameof(share), share, "The share must not be negative.");
         if (!(accountsPerBlock >= 1))
             throw new ArgumentOutOfRangeException(nameof(accountsPerBlock), accountsPerBlock, "A block must hold at least one account.");
-        if (share >= 1 || popularity.Groups.Count == 1)
+        if (share >= 1 || (buffered == 0 && (share == 0 || popularity.Groups.Count == 1)))
             return Math.Min(share, 1);
-        if (share == 0)
-            return 0;
-        double time = CharacteristicTime(popularity, accountsPerBlock, share);
+        double time = share == 0 ? 0 : CharacteristicTime(popularity, accountsPerBlock, share);
         double missed = 0;
         foreach (PopularityGroup group in popularity.Groups)
-            missed += group.Accounts * group.Probability * DeterministicMath.Exp(-group.Probability * time);
+            missed += group.Accounts * group.Probability * DeterministicMath.Exp(-group.Probability * (time + buffered));
         return Math.Clamp(1 - (missed * DeterministicMath.Pow(Unread(popularity, time), accountsPerBlock - 1)), 0, 1);
     }
 

@@ -47,12 +47,14 @@ public static class DiskFootprint
         long buffer = container.WriteBuffer.Bytes * container.Processes / container.Nodes.Count;
         if (container.Role == NodeRole.Slim)
             return buffer;
-        // The last whole checkpoint stays until the next one is durable.
-        if (WholeCheckpoint.Of(experiment, container) is { } whole)
-            return (2.0 * whole.Bytes) + buffer;
-        double data = storage.IsOnDisk ? storage.DataSize.Bytes * existing : (double)sizeof(long) * experiment.Workload.Accounts.Count;
-        var tree = new LeveledTree(new ByteCount((long)data), new ByteCount(buffer));
-        return (data * (1 + tree.UpperShare) * (storage.IsCompressed ? experiment.Costs.StoreCompressionRatio : 1))
+        (var whole, double? records) = (WholeCheckpoint.Of(experiment, container), RecordLoad.Of(experiment)?.StoredBytes);
+        double files = 2.0 * (whole?.Bytes ?? 0); // The last whole checkpoint stays until the next one is durable.
+        if (whole is not null && records is null)
+            return files + buffer;
+        double accounts = whole is not null ? 0
+            : storage.IsOnDisk ? storage.DataSize.Bytes * existing : (double)sizeof(long) * experiment.Workload.Accounts.Count;
+        double levels = 1 + new LeveledTree(new ByteCount((long)(accounts + (records ?? 0))), new ByteCount(buffer)).UpperShare;
+        return files + (accounts * levels * (storage.IsCompressed ? experiment.Costs.StoreCompressionRatio : 1)) + ((records ?? 0) * levels)
             + ((double)buffer * container.WriteBuffers);
     }
 

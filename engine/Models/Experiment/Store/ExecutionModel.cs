@@ -23,13 +23,15 @@ public readonly record struct ExecutionModel(double SerialNs, double ParallelNs,
         TransactionMix mix = ContractsOf(experiment);
         double ledgerNs = experiment.Workload.Mix is null ? 0
             : mix is { TransferKind: not null, Kinds.Count: 1 } ? transferNs
-            : mix.Mean(kind => LedgerNs(experiment, kind.Reads + kind.Writes));
+            : mix.Mean(kind => LedgerNs(experiment, kind));
         double contractNs = mix.Mean(kind => kind.CpuNs);
         if (contractNs < ParallelWork.ContractNsMin)
             return new ExecutionModel(ledgerNs + contractNs, 0, 0);
         Accounts accounts = experiment.Workload.Accounts;
         double first = new AccountPopularity(accounts.Count, accounts.Zipf).Groups[0].Probability;
-        return new ExecutionModel(ledgerNs, contractNs, mix.Mean(kind => kind.CpuNs * ShareOnFirstAccount(kind, first)));
+        double firstRecord = mix.HasRecords() ? new AccountPopularity(Math.Max(1, accounts.Records), accounts.Zipf).Groups[0].Probability : 0;
+        return new ExecutionModel(ledgerNs, contractNs, Math.Max(mix.Mean(kind => kind.CpuNs * ShareOnFirstAccount(kind, first)),
+            mix.Mean(kind => kind.CpuNs * Math.Min(1, kind.Records.Changes * firstRecord))));
     }
 
     /// <summary>The mix of a scenario, or else one kind whose contract takes <c>costs.applyPerTransaction</c>.</summary>
@@ -40,6 +42,16 @@ public readonly record struct ExecutionModel(double SerialNs, double ParallelNs,
     /// through the application costs as much as a transfer, and so does each pair of accounts.</summary>
     public static double LedgerNs(ExperimentDefinition experiment, int accounts) =>
         experiment.Costs.ApplyPerTransactionNs * (1 + (accounts / 2.0));
+
+    /// <summary>The same for a transaction of a kind, with its records. A guess from the code: a record costs as much as four transfers,
+    /// because its key is decoded and looked up several times. A value that is written is copied and hashed several times too.</summary>
+    public static double LedgerNs(ExperimentDefinition experiment, TransactionKind kind)
+    {
+        const int TransfersPerRecord = 4, HashesPerValue = 3;
+        (RecordUse records, CostTable costs) = (kind.Records, experiment.Costs);
+        return LedgerNs(experiment, kind.Reads + kind.Writes) + (records.Named * TransfersPerRecord * costs.ApplyPerTransactionNs)
+            + (records.Written * records.ValueBytes * HashesPerValue * costs.HashPerByteNs);
+    }
 
     /// <summary>The least time from one transaction to the next on so many threads, in nanoseconds.</summary>
     public double NsOn(double threads) => SerialNs + Math.Max(ParallelNs / threads, HotNs);
@@ -55,7 +67,7 @@ public readonly record struct ExecutionModel(double SerialNs, double ParallelNs,
     private static double ShareOnFirstAccount(TransactionKind kind, double probability)
     {
         if (kind.Writes == 0)
-            return 0;
+            return kind.HotShare / kind.HotAccounts;
         double missed = 1 - (kind.HotShare / kind.HotAccounts) - ((1 - kind.HotShare) * probability);
         for (int write = 1; write < kind.Writes; write++)
             missed *= 1 - probability;

@@ -7,10 +7,12 @@ namespace Aurigraph.Experiment;
 /// for a block. Meanwhile, accounts of the next batches are looked up. An account that changed since the last durable checkpoint began
 /// needs no lookup (<see cref="LookupShare"/>). Write buffers answer lookups of recently written accounts
 /// (<see cref="TouchedAccounts"/>), and the cache those of cached 4 KB blocks (<see cref="CheApproximation"/>). Filters and indexes share
-/// the cache and take precedence over accounts in up to half of it; what does not fit is read again for every lookup. A miss reads one
-/// block, and one more for each sorted run above it whose filter gives a false positive. LevelDB has <see cref="BufferedReads"/>.</para>
+/// the cache (<see cref="RowCache"/>). A miss reads one block, and one more for each sorted run above it whose filter gives a false
+/// positive. LevelDB has <see cref="BufferedReads"/>.</para>
 /// <para>Accounts in memory: nothing is read. A checkpoint writes each changed page of 512 balances once. Or it writes all
 /// accounts to a file outside the store (<see cref="Whole"/>); then a transaction writes no state of its own.</para>
+/// <para>Records share the cache and the tree with the accounts (<see cref="RecordStore"/>). With them, the figures per transaction count
+/// a record as an account, and the other figures are means over both.</para>
 /// <para>Writes: a checkpoint goes to the store's own log, which is synced, and then to files, which are merged
 /// (<see cref="LeveledTree"/>). Each node has its own state. The nodes of a process share its cache and write buffers equally. Log, bodies
 /// and archive of the node are append-only files outside the store.</para>
@@ -32,9 +34,6 @@ public sealed record StoreModel
     /// it.</summary>
     public const int CachedLookupsMax = 16;
 
-    /// <summary>The size of the transfers that a ledger with arbitrary nonces remembers, once it has executed that many.</summary>
-    private const int RecentTransfersBytes = 8_192 * 32;
-
     /// <summary>How many lookups of a batch justify another thread.</summary>
     private const int LookupsPerThread = 64;
 
@@ -44,14 +43,8 @@ public sealed record StoreModel
     /// <summary>Longest time from one checkpoint to the next.</summary>
     public static readonly Duration CheckpointInterval = Duration.FromMilliseconds(750);
 
-    /// <summary>Index bytes per block: a key, and the position of the block.</summary>
-    private const int IndexEntryBytes = 20;
-
     /// <summary>Additional bytes that an account takes in a write buffer, for a node of a skip list.</summary>
     internal const int BufferEntryBytes = 40;
-
-    /// <summary>The part of the cache in which filters and indexes take precedence over accounts.</summary>
-    private const double HeldForIndices = 0.5;
 
     private const double SecondsPerNanosecond = 1e-9;
 
@@ -156,6 +149,12 @@ public sealed record StoreModel
     /// <summary>How many transactions fill level 0 with accounts, so that its files are merged; 0 unless accounts are on disk.</summary>
     public double TransactionsPerMerge { get; init; }
 
+    /// <summary>The costs of records, which the other figures include; null if the node keeps none.</summary>
+    public RecordStore? Records { get; init; }
+
+    /// <summary>The same store without the costs of its <see cref="Records"/>; null if it has none.</summary>
+    internal StoreModel? WithoutRecords { get; init; }
+
     /// <summary>Bytes written to files per byte of state, without the store's own log.</summary>
     public double WriteAmplification => FlushedPerByte + MergedPerByte;
 
@@ -208,8 +207,16 @@ public sealed record StoreModel
     /// <param name="held">How many transactions were applied since the last durable checkpoint began; not negative.</param>
     /// <param name="transactions">How many transactions follow; not negative.</param>
     /// <returns>From 0 to 1.</returns>
-    public double LookupShare(double held, double transactions) => transactions * WritesPerTransaction is > 0 and < double.PositiveInfinity
-        ? Touched?.NewShare(held * WritesPerTransaction, transactions * WritesPerTransaction) ?? 1 : 1;
+    public double LookupShare(double held, double transactions)
+    {
+        if (WithoutRecords is { } accounts && ReadsPerTransaction > 0)
+        {
+            double ofAccounts = accounts.ReadsPerTransaction * accounts.LookupShare(held, transactions);
+            return (ofAccounts + Records!.Lookups(held, transactions)) / ReadsPerTransaction;
+        }
+        return transactions * WritesPerTransaction is > 0 and < double.PositiveInfinity
+            ? Touched?.NewShare(held * WritesPerTransaction, transactions * WritesPerTransaction) ?? 1 : 1;
+    }
 
     /// <summary>Lookups per transaction, at least: a node holds the accounts of two checkpoints at most.</summary>
     /// <param name="transactions">How many transactions a checkpoint has; not negative.</param>
@@ -221,8 +228,9 @@ public sealed record StoreModel
 
     /// <summary>Bytes of state in a checkpoint. An account that changed several times is written once.</summary>
     /// <param name="transactions">How many transactions were applied since the last checkpoint; not negative.</param>
-    public double ChangedBytes(double transactions) => Pages > 0
-        ? Pages * BlockBytes * (1 - DeterministicMath.Exp(-transactions * StateBytesPerTransaction / BlockBytes / Pages))
+    public double ChangedBytes(double transactions) =>
+        WithoutRecords is { } accounts ? accounts.ChangedBytes(transactions) + Records!.ChangedBytes(transactions)
+        : Pages > 0 ? Pages * BlockBytes * (1 - DeterministicMath.Exp(-transactions * StateBytesPerTransaction / BlockBytes / Pages))
         : transactions * StateBytesPerTransaction * (Touched?.FirstShare(transactions * WritesPerTransaction) ?? 1);
 
     /// <summary>CPU time of a checkpoint, nanoseconds.</summary>
@@ -231,6 +239,8 @@ public sealed record StoreModel
     public double CheckpointNs(NodeCosts costs, double transactions)
     {
         ArgumentNullException.ThrowIfNull(costs);
+        if (WithoutRecords is { } accounts)
+            return accounts.CheckpointNs(costs, transactions) + Records!.CheckpointNs(costs, transactions);
         double perByte = Pages > 0 ? costs.Of(NodeCost.CheckpointPerByte)
             : StateBytesPerTransaction > 0 ? costs.Of(NodeCost.StoreWritePerAccount) * WritesPerTransaction / StateBytesPerTransaction : 0;
         return costs.Of(NodeCost.CheckpointConstant) + (perByte > 0 ? perByte * ChangedBytes(transactions) : 0);
@@ -252,104 +262,9 @@ public sealed record StoreModel
     /// <param name="experiment">Supplies storage settings, costs, accounts and transactions.</param>
     /// <param name="container">The container; its nodes share cache and write buffers.</param>
     /// <param name="existing">The part of the accounts that exists, from 0 to 1.</param>
-    public static StoreModel Of(ExperimentDefinition experiment, Container container, double existing)
-    {
-        StorageSettings storage = experiment.Storage;
-        CostTable costs = experiment.Costs;
-        bool executes = container.Role != NodeRole.Slim;
-        var whole = WholeCheckpoint.Of(experiment, container);
-        bool stores = executes && storage.Engine != StateEngine.Memory && whole is null;
-        bool looksUp = executes && storage.IsOnDisk;
-        Accounts accounts = experiment.Workload.Accounts;
-        double compression = storage.IsCompressed ? costs.StoreCompressionRatio : 1;
-        double pages = stores && !looksUp ? Math.Ceiling((double)accounts.Count / AccountsPerPage) : 0;
-        double data = looksUp ? storage.DataSize.Bytes * existing : pages * BlockBytes;
-        ByteCount buffer = Share(container.WriteBuffer, container);
-        double entry = looksUp ? storage.AccountSize : BlockBytes;
-        var tree = new LeveledTree(new ByteCount((long)data), new ByteCount((long)(buffer.Bytes * entry / (entry + BufferEntryBytes))));
-        var touched = new TouchedAccounts(new AccountPopularity(accounts.Count, accounts.Zipf));
-        double flush = Share(storage.FlushSize(container), container).Bytes;
-        // A flush writes each account or page once, however often the buffer holds it.
-        double notBuffered = looksUp ? touched.FirstShare(flush / (storage.AccountSize + BufferEntryBytes))
-            : stores ? Math.Min(1, data / Math.Max(1, flush)) : 1;
-        double flushed = storage.WriteAmplification is { } given ? Math.Min(given, compression) : compression * notBuffered;
-        double merged = storage.WriteAmplification is { } all ? all - flushed : tree.MergedPerByte * compression * notBuffered;
-        (double named, double written) = experiment.Workload.AccountsInTransfers;
-        ExecutionModel execution = executes ? ExecutionModel.Of(experiment) : default;
-        var buffered = BufferedReads.Of(experiment, container, data * compression);
-        (double cached, double indexBlocks) = !looksUp ? (1, 0)
-            : buffered is null ? Cached(experiment, Share(container.StateCache, container), data, tree) : (buffered.HitRatio, 0);
-        double missed = existing * notBuffered * (1 - cached);
-        return new StoreModel
-        {
-            HasStore = stores,
-            OffersCachedLookups = storage.Engine == StateEngine.RocksDb,
-            HitRatio = 1 - missed,
-            ReadsPerTransaction = looksUp ? costs.StoreReadsPerTransaction * named : 0,
-            WrittenShare = named > 0 ? written / named : 1,
-            BlocksPerMiss = 1 + (DeterministicMath.Pow(FilterErrorPerBit, storage.BloomFilterBits) * tree.RunsAbove)
-                + (missed > 0 ? indexBlocks * notBuffered / missed : 0),
-            BlockBytesOnDisk = buffered?.MissBytes ?? (BlockBytes * compression),
-            MergeReadShare = 1 - (buffered?.Share ?? 0),
-            StateBytesPerTransaction = !stores ? 0
-                : looksUp ? experiment.StateBytesPerTransaction.Bytes
-                : Math.Max(1, costs.StoreReadsPerTransaction * written) * BlockBytes,
-            LoggedPerByte = stores ? 1 : 0,
-            RecentBytes = executes && costs is { Node.IsStated: true, Software: null } && storage.Nonces != NonceRule.Ordered
-                ? RecentTransfersBytes : 0,
-            FlushedPerByte = flushed,
-            MergedPerByte = merged,
-            MergeCpuPerByteNs = merged / compression * costs.StoreMergePerByteNs,
-            FlushCpuPerByteNs = flushed * costs.Node.Of(NodeCost.FlushPerByte),
-            Sharing = costs.Node.IsStated ? container.Nodes.Count / container.Processes : 1,
-            SlowdownBytes = buffer,
-            LogBytesPerTransaction = Logs(container) ? experiment.TransactionBytes : 0,
-            ApplyNs = execution.TotalNs,
-            Execution = execution,
-            ReadCpuNs = costs.StoreReadCpuNs,
-            MissCpuNs = costs.StoreMissCpuNs,
-            ReadLatencyNs = costs.DiskReadLatency.Nanoseconds,
-            ReadAhead = Math.Max(1, costs.StoreReadAhead),
-            ReadThreads = experiment.Workload.Mix is null ? 0 : Math.Max(1, costs.StoreReadAhead),
-            Parallelism = Math.Max(1, Math.Min(experiment.ApplyParallelism, Math.Min(container.WholeCores, container.Threads))),
-            Touched = looksUp ? touched : null,
-            TransactionsPerMerge = looksUp && costs.StoreReadsPerTransaction * written is > 0 and var writes
-                ? LeveledTree.Level0Files * flush / (entry + BufferEntryBytes) / writes : 0,
-            Pages = pages,
-            Whole = whole,
-            CheckpointTransactionsMax = whole is not null ? double.PositiveInfinity
-                : ProcessBudget.StateBufferOf(experiment, container).Bytes / 2.0 / Math.Max(1, experiment.StateBytesPerTransaction.Bytes),
-        };
-    }
+    public static StoreModel Of(ExperimentDefinition experiment, Container container, double existing) =>
+        new StoreDerivation(experiment, container, existing).Model();
 
-    /// <summary>Whether the nodes write a log or an archive: validators store log and bodies, and slim nodes archive the committed stream
-    /// if they follow all of it.</summary>
-    private static bool Logs(Container container) =>
-        container.Role == NodeRole.Validator || (container.Role == NodeRole.Slim && container.Follow == StreamContent.Full);
-
-    private static ByteCount Share(ByteCount ofProcess, Container container) =>
-        new(ofProcess.Bytes * container.Processes / container.Nodes.Count);
-
-    /// <summary>How much of the lookups the cache answers. Accounts fill their blocks evenly; an account that is larger than a block has a
-    /// block of its own.</summary>
-    /// <returns>The share of lookups whose data block is in the cache, and the filter and index blocks that each lookup reads in
-    /// addition.</returns>
-    private static (double Accounts, double IndexBlocks) Cached(
-        ExperimentDefinition experiment, ByteCount cache, double data, LeveledTree tree)
-    {
-        StorageSettings storage = experiment.Storage;
-        Accounts accounts = experiment.Workload.Accounts;
-        double held = data * (1 + tree.UpperShare);
-        double indices = (held / Math.Max(1, storage.AccountSize) * storage.BloomFilterBits / 8)
-            + (held / Math.Max(BlockBytes, storage.AccountSize) * IndexEntryBytes);
-        double kept = Math.Min(indices, cache.Bytes * HeldForIndices);
-        double indexBlocks = indices > 0 ? (storage.BloomFilterBits > 0 ? 2 : 1) * (1 - (kept / indices)) : 0;
-        if (cache.Bytes - kept >= held)
-            return (1, indexBlocks);
-        double share = (cache.Bytes - kept) / held;
-        return (
-            CheApproximation.HitRatio(
-                new AccountPopularity(accounts.Count, accounts.Zipf), Math.Max(1, BlockBytes / storage.AccountSize), share),
-            indexBlocks);
-    }
+    /// <summary>The part of the costs that accounts cause.</summary>
+    public StoreModel OfAccounts() => WithoutRecords ?? this;
 }

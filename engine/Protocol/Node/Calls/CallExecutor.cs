@@ -14,7 +14,12 @@ namespace Aurigraph.Node.Calls;
 /// <param name="records">The records of the ledger; null if it has none.</param>
 internal sealed class CallExecutor(NodeSettings settings, IComputePort compute, CallWatch? watch, IRecordAccess? records = null)
 {
-    private readonly IApplication _application = settings.Application ?? new Payments(spend: compute.Spend);
+    private readonly IApplication _application = settings.Application switch
+    {
+        null => new Payments(spend: compute.Spend),
+        RecordStandIns standIns => new RecordStandIns(standIns.Mix, compute.Spend),
+        var own => own,
+    };
 
     [KeptAtRest]
     private readonly List<ExecutionLane> _lanes = [];
@@ -67,7 +72,8 @@ internal sealed class CallExecutor(NodeSettings settings, IComputePort compute, 
         {
             if (!LaneAt(0).TryRead(content[range], out Transaction call))
                 continue;
-            sum += settings.Application is null ? Payments.CpuNsOf(call) : settings.Mix?.Kinds.ElementAtOrDefault(call.Kind)?.CpuNs ?? 0;
+            sum += settings.Application is null or RecordStandIns ? Payments.CpuNsOf(call)
+                : settings.Mix?.Kinds.ElementAtOrDefault(call.Kind)?.CpuNs ?? 0;
         }
         return sum;
     }

@@ -404,6 +404,9 @@ internal sealed class LedgerApplier(NodeSettings settings, NodePorts ports, IAct
         _ => entry.Size,
     };
 
+    private long ModelledRecordBytesOf(LogEntry entry) =>
+        entry.Payload is BatchPayload batch ? (long)(batch.Reference.Count * settings.RecordBytesPerTransaction) : 0;
+
     private void Finish(BacklogEntry next) => Report(Record(next));
 
     private EntryApplied Record(BacklogEntry next) => new(next.Entry, next.At) { Result = Apply(next.Entry) };
@@ -420,7 +423,7 @@ internal sealed class LedgerApplier(NodeSettings settings, NodePorts ports, IAct
     {
         bool applied = _book.Apply(entry, out StoreResult? result);
         _balances?.CompleteEntry(entry.Index);
-        _checkpoints.OnRecordsChanged(_records?.CompleteEntry(entry.Index) ?? 0);
+        _checkpoints.OnRecordsChanged(_records?.CompleteEntry(entry.Index) ?? (applied ? ModelledRecordBytesOf(entry) : 0));
         if (applied && ValuesHash is { } hash)
             ports.Probe.On(new BalancesChanged(settings.Self, entry.Index, hash));
         ports.Probe.On(new Applied(settings.Self, entry.Index, (entry.Payload as BatchPayload)?.Reference, !applied, _book.Hash));

@@ -1,4 +1,5 @@
 using Akka.Actor;
+using Aurigraph.Applications.Records;
 using Aurigraph.Node.Ports;
 using Aurigraph.Node.Records;
 using Aurigraph.Units;
@@ -12,9 +13,6 @@ internal sealed class LedgerCheckpoints(NodeSettings settings, NodePorts ports, 
 {
     /// <summary>A checkpoint is due after this many entries, because the log keeps them in memory until then.</summary>
     private const int EntriesMax = 16_384;
-
-    /// <summary>Changed records are on the managed heap, of which a small node has much less than of write buffers.</summary>
-    private const long RecordBufferBytesMax = 32_000_000;
 
     private readonly int _entriesMax = settings.Constants.Of(NodeConstant.CheckpointEntries, EntriesMax);
 
@@ -42,7 +40,7 @@ internal sealed class LedgerCheckpoints(NodeSettings settings, NodePorts ports, 
     public bool IsDue => ports.Clock.Now - _beganAt >= settings.CheckpointInterval || IsHalfFull
         || (settings.WholeCheckpointEntries is null && _changedEntries >= _entriesMax);
 
-    private long RecordBytesMax => Math.Min(settings.StateBuffer.Bytes, RecordBufferBytesMax);
+    private long RecordBytesMax => Math.Min(settings.StateBuffer.Bytes, RecordLimits.ChangedBytesMax);
 
     /// <summary>Whether a change must wait for a checkpoint to make room. Empty buffers take a change of any size.</summary>
     public bool IsBufferFull(long bytes) => _changedRecordBytes + _writingRecordBytes > RecordBytesMax || LacksRoomForAccounts(bytes);

@@ -20,9 +20,6 @@ namespace Aurigraph.Node.Records;
 /// <param name="ledger">The actor that runs the ledger.</param>
 internal sealed class LedgerRecords(NodeSettings settings, IRecordStore store, RecordTotals stored, IActorRef ledger) : IRecordAccess
 {
-    /// <summary>Guess: what a changed record takes in memory beside its bytes.</summary>
-    private const int OverheadBytes = 160;
-
     private readonly WorkingSet<string, byte[]?> _working = new();
     private readonly RecordLimits _limits = settings.Records;
     private readonly Queue<RecordLookup> _lookups = new();
@@ -47,7 +44,7 @@ internal sealed class LedgerRecords(NodeSettings settings, IRecordStore store, R
         ref CachedRecord held = ref _working.At(key);
         (RecordTotals before, RecordTotals after) = (RecordTotals.Of(key, held.Value), RecordTotals.Of(key, value));
         Totals = Totals.Minus(before).Plus(after);
-        _changedBytes += _working.IsChangedNow(held) ? after.Bytes - before.Bytes : after.Bytes + OverheadBytes;
+        _changedBytes += _working.IsChangedNow(held) ? after.Bytes - before.Bytes : after.Bytes + RecordLimits.OverheadBytes;
         _working.Set(ref held, key, value);
     }
 

@@ -28,7 +28,7 @@ public sealed record SpeedChange(double Ratio)
         return experiment with
         {
             Costs = experiment.Costs.OnCoresOfSpeed(CoreSpeed, Ratio) with { MachineSpeed = experiment.Costs.MachineSpeed * Ratio },
-            Workload = experiment.Application is null ? workload : workload with { Mix = workload.Mix?.OnCoresOfSpeed(CoreSpeed) },
+            Workload = experiment.OwnApplication() is null ? workload : workload with { Mix = workload.Mix?.OnCoresOfSpeed(CoreSpeed) },
         };
     }
 

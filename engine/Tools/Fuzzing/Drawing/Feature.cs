@@ -94,6 +94,9 @@ internal enum Feature
     /// <summary>The load is a mix with contracts.</summary>
     Calls,
 
+    /// <summary>Some kinds of that mix read, change and create records.</summary>
+    MixRecords,
+
     /// <summary>Nodes run an application in place of the built-in payments, with an earlier version and skipped calls.</summary>
     OwnApplication,
 

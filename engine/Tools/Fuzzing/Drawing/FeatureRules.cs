@@ -29,6 +29,7 @@ internal static class FeatureRules
 
         // An application makes the whole load, and needs the newest protocol version.
         (OwnApplication, [Calls, OlderVersion]),
+        (MixRecords, [OlderVersion]),
 
         // No scenario may change the members if clients submit to them.
         (MemberChanges, [ValidatorsAdmit]),
@@ -42,7 +43,7 @@ internal static class FeatureRules
         Calm => 0.08,
         CutsWhileWriting or Outage or Supermajority or Relays or DamagedBodies => 0.15,
         OlderVersion or WholeCheckpoints or ValidatorsAdmit or MemberChanges => 0.2,
-        Founding or OrderedNonces or LeaderBodies or Storm or CrowdedBatches or Calls or OwnApplication => 0.3,
+        Founding or OrderedNonces or LeaderBodies or Storm or CrowdedBatches or Calls or MixRecords or OwnApplication => 0.3,
         Lag or WrongDates or FullSize or Operations or Repairs => 0.4,
         Archives or DiskFaults or BalancesOnDisk or ShortLog or Records => 0.55,
         Retention or SmallConstants or IrregularTransactions => 0.75,
@@ -55,6 +56,7 @@ internal static class FeatureRules
     {
         Relays or SlimNodesAdmit => [Archives],
         Retention => [FullDetail, Archives],
+        MixRecords => [Calls],
         Records => [FullDetail, OwnApplication],
         CutsWhileWriting => [FullDetail, ShortLog],
         Straggler or SmallConstants or IrregularTransactions or Founding or OlderVersion => [FullDetail],

@@ -18,7 +18,7 @@ internal sealed class Outline
     public Outline(Swarm swarm, FeatureSpace space, ulong seed)
     {
         (_features, IsLive) = (space.Of(seed), space == FeatureSpace.Live);
-        NeedsDatabase = space == FeatureSpace.OfApplications || Has(Feature.Records);
+        NeedsDatabase = space == FeatureSpace.OfApplications || Has(Feature.Records) || Has(Feature.MixRecords);
         SubmitTo = Has(Feature.SlimNodesAdmit) ? "slim"
             : !Has(Feature.ValidatorsAdmit) ? "business"
             : IsLive ? "validator" : swarm.Pick("submitTo", "validator", "leader");

@@ -39,7 +39,7 @@ public sealed class EarlierTableRun
         // Which override pins the table depends on whether the scenario has costs of its own.
         string[] pins = [$"costs={table}", $"costs.base={table}"];
         string? pin = pins.FirstOrDefault(one => AreAlike(reading, ScenarioReader.Read(scenario.File, [.. scenario.Overrides, one])));
-        var results = Golden.Of(run, reading.ResolvedYaml, reading.Experiment.Application);
+        var results = Golden.Of(run, reading.ResolvedYaml, reading.Experiment.OwnApplication());
         return new EarlierTableRun(table, pin, results, isSafe: run.Result.Safety.Violations.Count == 0);
     }
 

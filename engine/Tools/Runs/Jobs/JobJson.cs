@@ -4,6 +4,7 @@ using System.Text.Json;
 using System.Text.Json.Serialization;
 using System.Text.Json.Serialization.Metadata;
 using Aurigraph.Applications;
+using Aurigraph.Applications.Mixes;
 using Aurigraph.Scenarios.Hosting;
 using Aurigraph.Units;
 
@@ -67,15 +68,23 @@ internal static class JobJson
             type is null ? [] : FieldsOf(type.BaseType).Concat(type.GetFields(Declared).OrderBy(f => f.MetadataToken));
     }
 
-    /// <summary>Code does not travel. The other process has the same application, because it is the same program.</summary>
+    /// <summary>Code does not travel. The other process has the same application, because it is the same program. Stand-ins
+    /// travel as their mix.</summary>
     private sealed class ApplicationNames : JsonConverter<IApplication>
     {
         public override IApplication Read(ref Utf8JsonReader reader, Type typeToConvert, JsonSerializerOptions options) =>
-            HostedApplication.Named(reader.GetString()!.Split(' ')[0])?.Code is { } own && reader.ValueTextEquals(NameOf(own))
+            reader.TokenType == JsonTokenType.StartObject
+                ? new RecordStandIns(JsonSerializer.Deserialize<TransactionMix>(ref reader, options)!)
+            : HostedApplication.Named(reader.GetString()!.Split(' ')[0])?.Code is { } own && reader.ValueTextEquals(NameOf(own))
                 ? own : throw new JsonException($"This program does not have the application {reader.GetString()}.");
 
-        public override void Write(Utf8JsonWriter writer, IApplication value, JsonSerializerOptions options) =>
-            writer.WriteStringValue(NameOf(value));
+        public override void Write(Utf8JsonWriter writer, IApplication value, JsonSerializerOptions options)
+        {
+            if (value is RecordStandIns standIns)
+                JsonSerializer.Serialize(writer, standIns.Mix, options);
+            else
+                writer.WriteStringValue(NameOf(value));
+        }
 
         private static string NameOf(IApplication application) => $"{application.Name} version {application.Version}";
     }

@@ -94,6 +94,9 @@ internal sealed class RecommendedDesign : IAsyncDisposable
             ? ["storage.retention=1d"] : [];
         string[] clients = stated is { Workload.Protocol: ClientProtocol.Driver, Costs: { Node.IsStated: true, Software: null } }
             ? NewNetwork : [];
+        // Records would make whole checkpoints frequent.
+        if (stated.RecordLimits().HasRecords)
+            clients = [.. clients.Take(1)];
         return Changed(scenario, [.. archive, .. clients]) ?? Changed(scenario, archive) ?? scenario;
     }
 

@@ -2,11 +2,13 @@ using Aurigraph.Capacity.Orders;
 using Aurigraph.Capacity.Planning;
 using Aurigraph.Capacity.Search;
 using Aurigraph.Capacity.Study;
+using Aurigraph.Experiment;
 using Aurigraph.Reports.Planning;
 using Aurigraph.Runs;
 using Aurigraph.Runs.Jobs;
 using Aurigraph.Runs.Progress;
 using Aurigraph.Studies.Capacity;
+using Aurigraph.Units;
 
 namespace Aurigraph.Studies.Planning;
 
@@ -28,8 +30,18 @@ public sealed class PlanRun
     {
     }
 
-    internal PlanRun(LoadedScenario scenario, PlanTarget target, PlanRules rules, IProbeRunner? runner) =>
+    internal PlanRun(LoadedScenario scenario, PlanTarget target, PlanRules rules, IProbeRunner? runner)
+    {
         (_scenario, _target, _rules, _runner) = (scenario, target, rules, runner);
+        if (RecordLoad.CreatedBy(scenario.Experiment) == 0)
+            return;
+        // A ledger is slowest at the end of its horizon, so every design is judged with the records that it has then.
+        Duration horizon = rules.HorizonOfBill(scenario.Experiment);
+        long added = RecordLoad.After(scenario.Experiment, target.Tps * horizon.Seconds).Workload.Accounts.AddedRecords;
+        _rules = rules with { Horizon = horizon };
+        _scenario = DesignFile.Changed(scenario, [FormattableString.Invariant($"workload.records.added={added}")])
+            ?? throw new CapacityException(scenario.Experiment.Name, "its records cannot be projected to the horizon; shorten --horizon");
+    }
 
     /// <summary>Whether only the recommendation is shown. The three aims and the prices of other choices are then searched for only if
     /// no design qualifies.</summary>

@@ -56,7 +56,7 @@ internal sealed partial class LiveNode
         double share = _shared.Budget.StoreShare;
         Container fitted = container with
         {
-            StateCache = experiment.LooksUpState() ? new ByteCount((long)(container.StateCache.Bytes * share)) : ByteCount.Zero,
+            StateCache = new ByteCount((long)(container.CacheIn(experiment.Storage).Bytes * share)),
             WriteBuffer = new ByteCount((long)(ProcessBudget.WriteBufferOf(experiment, container).Bytes * share)),
         };
         return LedgerSetup.StorageOf(experiment, fitted, settings) with { Disk = _faults?.Disk, Ledger = FolderSettings.Of(experiment) };

@@ -16,7 +16,7 @@ public sealed class MixSource
 
     private MixSource(ExperimentDefinition experiment, TransactionMix mix, SeededGenerator draws)
     {
-        (_mix, _application) = (mix, experiment.Application ?? new Payments(mix));
+        (_mix, _application) = (mix, experiment.OwnApplication() ?? (mix.HasRecords() ? new RecordStandIns(mix) : new Payments(mix)));
         _draft = LoadDrafts.For(experiment.Workload.Accounts, draws);
         _signatureBytes = (int)experiment.Crypto.SignatureSize.Bytes;
     }
@@ -25,7 +25,8 @@ public sealed class MixSource
     public Transaction Drawn => _draft.Made;
 
     /// <summary>Its bytes, with the signature. A stand-in is padded to the size of its kind.</summary>
-    public int Length => _signatureBytes + (_application is Payments ? (int)_mix.Kinds[_draft.Kind].Size.Bytes : CallLimits.SizeOf(Drawn));
+    public int Length =>
+        _signatureBytes + (_application is Payments or RecordStandIns ? (int)_mix.Kinds[_draft.Kind].Size.Bytes : CallLimits.SizeOf(Drawn));
 
     /// <summary>Returns null if the scenario has only plain transfers.</summary>
     public static MixSource? Of(ExperimentDefinition experiment, SeededGenerator draws) =>
@@ -37,8 +38,10 @@ public sealed class MixSource
     public void Draw(long signer, (long Amount, long Minimum)? unusual = null)
     {
         _draft.Begin(signer);
-        if (_application is Payments payments && unusual is var (amount, minimum))
-            payments.Generate(_draft, amount, minimum);
+        if (_application is Payments payments && unusual is not null)
+            payments.Generate(_draft, unusual.Value.Amount, unusual.Value.Minimum);
+        else if (_application is RecordStandIns standIns && unusual is not null)
+            standIns.Generate(_draft, unusual.Value.Amount, unusual.Value.Minimum);
         else
             _application.Generate(_draft);
     }

@@ -8,7 +8,7 @@ using Aurigraph.Units;
 namespace Aurigraph.Simulation.Cores;
 
 /// <summary>Finds the CPU time of executing each batch, once for all nodes. The kinds of its transactions are the real ones. Their
-/// accounts are drawn here, at both levels of detail.</summary>
+/// accounts and records are drawn here, at both levels of detail.</summary>
 internal sealed class BatchTimes
 {
     /// <summary>Only so many contracts of a batch get accounts, and their chain is scaled to the whole batch. Chains grow at most in
@@ -27,7 +27,13 @@ internal sealed class BatchTimes
     {
         (_experiment, _kinds) = (experiment, ExecutionModel.ContractsOf(experiment).Kinds);
         SeededGenerator draws = new SeededGenerator(experiment.Seed).Derive("conflicts");
-        _draft = new TransactionDraft(draws, new AccountDraw(experiment.Workload.Accounts, draws).Next, experiment.Workload.Accounts.Count);
+        Accounts accounts = experiment.Workload.Accounts;
+        long records = Math.Max(1, accounts.Records);
+        _draft = new TransactionDraft(draws, new AccountDraw(accounts, draws).Next, accounts.Count)
+        {
+            RecordCount = records,
+            RecordDraw = new AccountDraw(accounts with { Count = records }, draws).Next,
+        };
     }
 
     /// <summary>Returns null if every transaction takes the same time on one thread.</summary>
@@ -59,7 +65,7 @@ internal sealed class BatchTimes
 
     private double LedgerNs(TransactionKind[] contracts, int transactions) => _experiment.Workload.Mix is null ? 0
         : contracts.Length == 0 ? transactions * _experiment.Costs.ApplyPerTransactionNs
-        : contracts.Sum(kind => ExecutionModel.LedgerNs(_experiment, kind.Reads + kind.Writes))
+        : contracts.Sum(kind => ExecutionModel.LedgerNs(_experiment, kind))
             + ((transactions - contracts.Length) * ExecutionModel.LedgerNs(_experiment, accounts: 2));
 
     private double ChainNs(TransactionKind[] contracts, double contractsNs)
@@ -70,6 +76,9 @@ internal sealed class BatchTimes
         {
             _draft.Begin(_draft.NextAccount());
             kind.NameAccounts(_draft);
+            // The hot share of an application already includes the conflicts of its records.
+            if (_experiment.Application is RecordStandIns)
+                RecordStandIns.NameRecords(kind.Records, _draft);
             _chain.Add(_draft.Made, kind.CpuNs);
         }
         return Math.Min(contractsNs, Math.Max(_chain.Longest * contracts.Length / drawn, contracts.Max(kind => kind.CpuNs)));

@@ -47,7 +47,7 @@ internal sealed class ApplicationAudit(ExperimentDefinition experiment, Action<s
 
     /// <summary>Says that the user's own application has thrown or has used an account that it did not name; null if it has not.
     /// That is a right answer to a changed call, which therefore does not count.</summary>
-    public Warning? Warning => experiment.Application is null || _firstFailure is null ? null : new(Warning.ApplicationFailed,
+    public Warning? Warning => experiment.OwnApplication() is null || _firstFailure is null ? null : new(Warning.ApplicationFailed,
         $"{Counted.Of(_failures, "transaction")} failed in the application and changed nothing. The first was {_firstFailure}");
 
     /// <summary>Executes a call.</summary>

@@ -94,7 +94,7 @@ internal sealed class WaitJudge(SimulatedWorld world, BusyHistory history, RunRe
         Math.Max(0, Math.Min(sample.EndMs, endMs) - Math.Max(sample.StartMs, startMs));
 
     private Suspects SuspectsOf(CommitPath path, double fromMs, double untilMs, double busyMsMin) =>
-        new(history, path, fromMs, untilMs, busyMsMin) { ReadsDisk = world.Experiment.Storage.IsOnDisk };
+        new(history, path, fromMs, untilMs, busyMsMin) { ReadsDisk = world.Experiment.LooksUpState() };
 
     private CommitPath PathOf(NodeId origin, double atMs)
     {

@@ -164,7 +164,8 @@ internal sealed class ResultBuilder(SimulatedWorld world, RunIdentity identity, 
             stallMs,
             WrittenBytesPerSecond())
         {
-            ReadsPerTransaction = used.Reads > 0 ? used.Blocks * world.Experiment.Costs.StoreReadsPerTransaction / used.Reads : null,
+            ReadsPerTransaction = used.Reads > 0
+                ? used.Blocks * world.Nodes.Max(n => n.Container.Store.ReadsPerTransaction) / used.Reads : null,
             StateBytes = world.Nodes.Where(n => n.Id.Role != NodeRole.Slim).Select(n => n.StateBytes).DefaultIfEmpty(0).Max(),
             ArchiveBytes = world.Nodes.Select(n => n.Stores.ArchivedBytes).DefaultIfEmpty(0).Max(),
         };

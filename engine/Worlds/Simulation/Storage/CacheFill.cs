@@ -16,7 +16,9 @@ internal sealed class CacheFill(double stateBlocks, double cacheBlocks)
     public static CacheFill? Of(ExperimentDefinition experiment, Container container)
     {
         double state = experiment.Storage.DataSize.Bytes * experiment.Workload.Accounts.Existing;
-        double cache = (double)container.StateCache.Bytes * container.Processes / container.Nodes.Count;
+        if (RecordLoad.Of(experiment) is { } records)
+            state = records.StoredBytes + (experiment.Storage.IsOnDisk && experiment.Workload.AccountsInTransfers.Named > 0 ? state : 0);
+        double cache = (double)container.CacheIn(experiment.Storage).Bytes * container.Processes / container.Nodes.Count;
         double block = Math.Max(StoreModel.BlockBytes, experiment.Storage.AccountSize);
         return experiment is { StartsCold: true, Storage.Engine: not StateEngine.LevelDb } && state > 0
             ? new CacheFill(state / block, cache / block) : null;

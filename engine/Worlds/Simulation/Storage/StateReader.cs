@@ -9,7 +9,7 @@ namespace Aurigraph.Simulation.Storage;
 
 /// <summary>Reads the accounts that a group of batches names, before they are applied, one group after the other. The store's threads share
 /// the accounts of a group; each thread uses a core and then waits for its block. The number of blocks that the cache lacks is the model's
-/// expected value, not a random draw. Fractions of a block carry over to the next group.</summary>
+/// expected value, not a random draw. Fractions of a block carry over to the next group. Records count as accounts here.</summary>
 /// <param name="disk">The disk that holds the blocks.</param>
 /// <param name="cores">The cores that the threads run on.</param>
 /// <param name="node">Index of the node within the container, from 0.</param>
@@ -28,7 +28,10 @@ internal sealed class StateReader(VirtualDisk disk, ICorePool cores, int node, i
     private double _threadsFreeNs;
 
     /// <summary>Whether transactions need accounts from the store at all.</summary>
-    public bool ReadsAccounts { get; } = shape.Model.ReadsPerTransaction > 0;
+    public bool ReadsAccounts { get; } = shape.Model.OfAccounts().ReadsPerTransaction > 0;
+
+    /// <summary>Whether they need accounts or records from it.</summary>
+    public bool ReadsRows { get; } = shape.Model.ReadsPerTransaction > 0;
 
     /// <summary>Accounts read so far.</summary>
     public double Reads { get; private set; }
@@ -65,7 +68,8 @@ internal sealed class StateReader(VirtualDisk disk, ICorePool cores, int node, i
     {
         StoreModel model = shape.Model;
         shape.Applied(transactions);
-        return Read(transactions, transactions * model.ReadsPerTransaction * model.LookupShare(_held, transactions), batches, completion);
+        double lookups = transactions * model.ReadsPerTransaction * model.LookupShare(_held, transactions);
+        return Read(shape.Model, transactions, lookups, batches, completion);
     }
 
     /// <summary>Starts to read accounts that a real ledger asks for. They stand for as many transactions as would need that many
@@ -77,20 +81,20 @@ internal sealed class StateReader(VirtualDisk disk, ICorePool cores, int node, i
         double fewest = accounts / Math.Max(1, shape.Model.ReadsPerTransaction);
         double transactions = fewest / Math.Max(ShareMin, shape.Model.LookupShare(_held, fewest));
         shape.Applied((long)Math.Round(transactions));
-        return Read(transactions, accounts, batches: 1, completion);
+        return Read(shape.Model, transactions, accounts, batches: 1, completion);
     }
 
     /// <summary>Starts to read the accounts of some queries. They are as popular as the accounts of transactions.</summary>
     /// <returns>Whether it takes no time. If not, the completion fires when the accounts are read.</returns>
     public bool LookUpQueried(int accounts, int requests, IKernelEvent completion)
     {
-        double transactions = accounts / shape.Model.ReadsPerTransaction;
-        return Read(transactions, accounts * shape.Model.LookupShare(_held, transactions), requests, completion, triesCache: false);
+        StoreModel model = shape.Model.OfAccounts();
+        double transactions = accounts / model.ReadsPerTransaction;
+        return Read(model, transactions, accounts * model.LookupShare(_held, transactions), requests, completion, triesCache: false);
     }
 
-    private bool Read(double transactions, double lookups, int batches, IKernelEvent completion, bool triesCache = true)
+    private bool Read(StoreModel model, double transactions, double lookups, int batches, IKernelEvent completion, bool triesCache = true)
     {
-        StoreModel model = shape.Model;
         double reads = transactions * model.ReadsPerTransaction;
         (Reads, Lookups) = (Reads + reads, Lookups + lookups);
         double coldMisses = Math.Max(0, (shape.ColdCache?.Add(lookups) ?? 0) - (reads * (1 - model.HitRatio)));

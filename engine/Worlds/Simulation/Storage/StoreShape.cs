@@ -2,18 +2,25 @@ using Aurigraph.Experiment;
 
 namespace Aurigraph.Simulation.Storage;
 
-/// <summary>The current costs of one node's state store. They depend on the number of accounts. An account is created when it is first
-/// used, and the state grows with it.</summary>
+/// <summary>The current costs of one node's state store. They depend on the number of accounts and records. An account is created when it
+/// is first used, and the state grows with it.</summary>
 internal sealed class StoreShape
 {
     /// <summary>The model is recomputed when the state has grown by this factor.</summary>
     private const double Step = 1.02;
 
+    /// <summary>Fewer new records than this change the costs too little, even in an empty ledger.</summary>
+    private const double RecordBytesStepMin = 1e6;
+
     private readonly ExperimentDefinition? _experiment;
     private readonly Container? _container;
     private readonly TouchedAccounts? _touched;
+    private ExperimentDefinition? _grown;
     private double _existing = 1;
     private double _uses;
+
+    // Records that were created since the model was computed.
+    private double _created;
 
     /// <summary>Creates a store whose size is constant.</summary>
     public StoreShape(StoreModel model) => Model = model;
@@ -23,9 +30,9 @@ internal sealed class StoreShape
         : this(model)
     {
         Accounts accounts = experiment.Workload.Accounts;
-        (_experiment, _container, _existing) = (experiment, container, accounts.Existing);
+        (_experiment, _grown, _container, _existing) = (experiment, experiment, container, accounts.Existing);
         ColdCache = CacheFill.Of(experiment, container);
-        if (_existing < 1 && model.ReadsPerTransaction > 0)
+        if (_existing < 1 && model.OfAccounts().ReadsPerTransaction > 0)
             _touched = new TouchedAccounts(new AccountPopularity(accounts.Count, accounts.Zipf));
     }
 
@@ -35,20 +42,41 @@ internal sealed class StoreShape
     /// <summary>The current costs.</summary>
     public StoreModel Model { get; private set; }
 
-    /// <summary>The size of the existing accounts in bytes, before compression.</summary>
-    public long StateBytes => (long)((_experiment?.Storage.DataSize.Bytes ?? 0) * _existing);
+    /// <summary>The size of the existing accounts and records in bytes, before compression.</summary>
+    public long StateBytes => (long)(((_experiment?.Storage.DataSize.Bytes ?? 0) * _existing) + (Model.Records?.Load.StoredBytes ?? 0));
 
-    /// <summary>Adds the accounts that newly applied transactions create.</summary>
+    /// <summary>The bytes that the files of the store take now. Only for the store of a node in a container.</summary>
+    public double DiskBytes() => DiskFootprint.State(_grown!, _container!, _existing);
+
+    /// <summary>Adds the accounts and records that newly applied transactions create.</summary>
     public void Applied(long transactions)
     {
+        bool hasMoreAccounts = AddAccounts(transactions), hasMoreRecords = AddRecords(transactions);
+        if (hasMoreAccounts || hasMoreRecords)
+            Model = StoreModel.Of(_grown!, _container!, _existing);
+    }
+
+    private bool AddAccounts(long transactions)
+    {
         if (_touched is null)
-            return;
+            return false;
         Accounts accounts = _experiment!.Workload.Accounts;
-        _uses += transactions * Model.ReadsPerTransaction;
+        _uses += transactions * Model.OfAccounts().ReadsPerTransaction;
         double existing = accounts.Existing + ((1 - accounts.Existing) * _touched.Among(_uses) / accounts.Count);
         if (existing < _existing * Step && existing < 1)
-            return;
+            return false;
         _existing = existing;
-        Model = StoreModel.Of(_experiment, _container!, existing);
+        return true;
+    }
+
+    private bool AddRecords(long transactions)
+    {
+        if (_grown is null || Model.Records is not { Load: { Creates: > 0 } load })
+            return false;
+        _created += transactions * load.Creates;
+        if (_created * load.WrittenRowBytes < Math.Max(RecordBytesStepMin, (Step - 1) * load.StoredBytes))
+            return false;
+        (_grown, _created) = (RecordLoad.With(_grown, _grown.Workload.Accounts.AddedRecords + _created), 0);
+        return true;
     }
 }

@@ -78,8 +78,11 @@ internal sealed class VirtualStateStore : IStateStore
             Lookups = Reader.Lookups,
         };
 
-    /// <summary>The size of the existing accounts in bytes.</summary>
+    /// <summary>The size of the existing accounts and records in bytes.</summary>
     public long StateBytes => _shape.StateBytes;
+
+    /// <inheritdoc cref="StoreShape.DiskBytes"/>
+    public double DiskBytes() => _shape.DiskBytes();
 
     /// <summary>Bytes of state that were flushed but not merged yet.</summary>
     public long Debt => _compaction.Debt;
@@ -95,7 +98,7 @@ internal sealed class VirtualStateStore : IStateStore
 
     /// <inheritdoc/>
     public bool LookUp(long transactions, int batches, IActorRef replyTo, object completion) =>
-        !Reader.ReadsAccounts || Reader.LookUp(transactions, batches, TellEvent.From(_tells, replyTo, completion));
+        !Reader.ReadsRows || Reader.LookUp(transactions, batches, TellEvent.From(_tells, replyTo, completion));
 
     /// <summary>Not supported: where this model is the store, transactions have no content.</summary>
     public void ReadAccounts(AccountBook accounts) => throw new NotSupportedException("A modelled store keeps no balances.");
@@ -119,12 +122,19 @@ internal sealed class VirtualStateStore : IStateStore
     {
         StoreModel model = _shape.Model;
         _transactions += bytes / _bytesPerTransaction;
-        if (model.Whole is { } whole)
+        if (model.Whole is not { } whole)
         {
-            var write = new WholeWrite(this, whole.Bytes, new CheckpointCompletion(this, state, 0, durable));
-            write.Fire(WholeWrite.Written);
+            WriteChanges(state, bytes, durable);
             return;
         }
+        IKernelEvent next = model.Records is null ? new CheckpointCompletion(this, state, 0, durable)
+            : new RecordsWrite(this, state, bytes, durable);
+        new WholeWrite(this, whole.Bytes, next).Fire(WholeWrite.Written);
+    }
+
+    private void WriteChanges(LedgerState? state, long bytes, IKernelEvent durable)
+    {
+        StoreModel model = _shape.Model;
         long changed = model.HasStore ? (long)Math.Ceiling(model.ChangedBytes(bytes / _bytesPerTransaction)) : 0;
         var kept = new CheckpointCompletion(this, state, changed, durable) { Transactions = bytes / _bytesPerTransaction };
         var staged = new Staged(this, bytes, changed, kept);
@@ -133,11 +143,14 @@ internal sealed class VirtualStateStore : IStateStore
             staged.Fire(0);
             return;
         }
+        double records = model.Records?.Changed(kept.Transactions) ?? 0, recordBytes = model.Records?.ChangedBytes(kept.Transactions) ?? 0;
+        (StoreModel accounts, long accountBytes) = (model.OfAccounts(), (long)(changed - recordBytes));
         if (model.Pages > 0)
-            _threads.Charge(NodeCost.CheckpointCopyPerByte, changed);
-        double cost = meter.Cost(NodeCost.CheckpointConstant, 1) + (changed == 0 ? 0
-            : model.Pages > 0 ? meter.Cost(NodeCost.CheckpointPerByte, changed)
-            : meter.Cost(NodeCost.StoreWritePerAccount, changed / model.StateBytesPerTransaction * model.WritesPerTransaction));
+            _threads.Charge(NodeCost.CheckpointCopyPerByte, accountBytes);
+        double cost = meter.Cost(NodeCost.CheckpointConstant, 1) + (accountBytes == 0 || accounts.StateBytesPerTransaction == 0 ? 0
+            : model.Pages > 0 ? meter.Cost(NodeCost.CheckpointPerByte, accountBytes)
+            : meter.Cost(NodeCost.StoreWritePerAccount, accountBytes / accounts.StateBytesPerTransaction * accounts.WritesPerTransaction));
+        cost += meter.Cost(NodeCost.StoreWritePerAccount, records) + meter.Cost(NodeCost.CheckpointPerByte, recordBytes);
         _cores.SubmitJob(_threads.Index, WorkMeter.Time(cost), 1, staged);
     }
 
@@ -212,7 +225,7 @@ internal sealed class VirtualStateStore : IStateStore
 
     /// <summary>Writes a whole checkpoint as <see cref="WholeCheckpoint"/> describes. A crash drops its job or its write, which ends
     /// it.</summary>
-    private sealed class WholeWrite(VirtualStateStore store, long bytes, CheckpointCompletion kept) : IKernelEvent
+    private sealed class WholeWrite(VirtualStateStore store, long bytes, IKernelEvent kept) : IKernelEvent
     {
         public const long Written = 0;
         private const long Prepared = 1;
@@ -238,6 +251,12 @@ internal sealed class VirtualStateStore : IStateStore
             else
                 store._disk.Write(WorkKind.Checkpoints, store._onDisk, SwitchBytes + store.RecentBytes, kept);
         }
+    }
+
+    /// <summary>The records of a whole checkpoint follow its accounts.</summary>
+    private sealed class RecordsWrite(VirtualStateStore store, LedgerState? state, long bytes, IKernelEvent durable) : IKernelEvent
+    {
+        public void Fire(long argument) => store.WriteChanges(state, bytes, durable);
     }
 
     private sealed class Reply(IActorRef replyTo, object completion) : IKernelEvent

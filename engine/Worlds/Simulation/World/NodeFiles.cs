@@ -76,10 +76,7 @@ internal sealed class NodeFiles(SimulatedWorld world, SimulatedNode node)
     private double State()
     {
         if (_state.Accounts != node.StateBytes)
-        {
-            double existing = (double)node.StateBytes / Math.Max(1, world.Experiment.Storage.DataSize.Bytes);
-            _state = (node.StateBytes, DiskFootprint.State(world.Experiment, node.Container.Definition, existing));
-        }
+            _state = (node.StateBytes, node.StateDiskBytes());
         return _state.Bytes;
     }
 }

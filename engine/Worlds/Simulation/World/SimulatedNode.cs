@@ -167,6 +167,9 @@ internal sealed class SimulatedNode : IOperationTarget
     /// <summary>The size of the existing accounts in bytes.</summary>
     public long StateBytes => _state.StateBytes;
 
+    /// <summary>The bytes that the files of its state store take now.</summary>
+    public double StateDiskBytes() => _state.DiskBytes();
+
     /// <summary>Bytes of state that were flushed but not merged yet.</summary>
     public long StoreDebt => _state.Debt;
 

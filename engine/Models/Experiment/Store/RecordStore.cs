@@ -1,0 +1,112 @@
+using Aurigraph.Applications.Records;
+using Aurigraph.Units;
+
+namespace Aurigraph.Experiment;
+
+/// <summary>The costs of records in the state store of one node. <see cref="StoreModel"/> adds them to the costs of accounts.
+/// <para>Reads: an existing record is in a write buffer, or in a cached block, or its block is read from disk. The lookup of a new key
+/// reads a block only where a filter gives a false positive. Writes: a checkpoint writes each changed record once, and so does a flush.
+/// Records count as data that does not compress.</para></summary>
+public sealed class RecordStore
+{
+    /// <summary>RocksDB closes a block that is this full if the next row does not fit.</summary>
+    private const double BlockFillMin = 0.9;
+
+    /// <summary>Stands for any number of transactions, if they change so few records that these never make a checkpoint due.</summary>
+    private const double TransactionsMax = 1e9;
+
+    private const int Halvings = 40;
+
+    private readonly TouchedAccounts _touched;
+
+    /// <summary>Derives the costs.</summary>
+    /// <param name="experiment">The scenario.</param>
+    /// <param name="container">The container of the node.</param>
+    /// <param name="load">The records of the scenario.</param>
+    /// <param name="tree">The shape of the whole store.</param>
+    /// <param name="cache">How the cache is divided.</param>
+    /// <param name="flushBytes">What the node buffers before it flushes.</param>
+    internal RecordStore(
+        ExperimentDefinition experiment, Container container, RecordLoad load, LeveledTree tree, RowCache cache, double flushBytes)
+    {
+        var popularity = new AccountPopularity((long)Math.Max(1, load.Count), experiment.Workload.Accounts.Zipf);
+        (Load, _touched, IndexBlocks) = (load, new TouchedAccounts(popularity), cache.IndexBlocks);
+        double waitingMax = Math.Min(ProcessBudget.StateBufferOf(experiment, container).Bytes, RecordLimits.ChangedBytesMax);
+        CheckpointTransactionsMax = TransactionsThatChange(waitingMax / 2 / (load.WrittenRowBytes + RecordLimits.OverheadBytes));
+        WaitingBytesPerTransaction = waitingMax / 2 / CheckpointTransactionsMax;
+
+        double perCheckpoint = Math.Max(1, Changed(CheckpointTransactionsMax));
+        double buffered = flushBytes / (load.WrittenRowBytes + StoreModel.BufferEntryBytes);
+        TransactionsPerFlush = CheckpointTransactionsMax * Math.Max(1, buffered / perCheckpoint);
+        FlushedShare = Math.Min(1, Math.Max(1, Changed(TransactionsPerFlush)) / Math.Max(buffered, perCheckpoint));
+
+        double rowsPerBlock = Math.Ceiling(BlockFillMin * StoreModel.BlockBytes / load.RowBytes);
+        BlockBytes = Math.Max(StoreModel.BlockBytes, rowsPerBlock * load.RowBytes);
+        // On average, a write buffer is half full.
+        double hits = CheApproximation.HitRatio(popularity, rowsPerBlock, cache.RecordShare, load.Changes * TransactionsPerFlush / 2);
+        double unbuffered = 1 - CheApproximation.HitRatio(popularity, rowsPerBlock, 0, load.Changes * TransactionsPerFlush / 2);
+        double falsePositives = DeterministicMath.Pow(StoreModel.FilterErrorPerBit, experiment.Storage.BloomFilterBits);
+        double existing = load.Reads + load.Changes;
+        double inVain = load.Creates * falsePositives * (tree.RunsAbove + 1) * (1 - cache.RecordShare);
+        Misses = (existing * (1 - hits)) + Math.Min(load.Creates, inVain);
+        Blocks = (existing * (1 - hits) * (1 + (falsePositives * tree.RunsAbove))) + inVain
+            + (((existing * unbuffered) + load.Creates) * cache.IndexBlocks);
+    }
+
+    /// <summary>The records, and their load.</summary>
+    public RecordLoad Load { get; }
+
+    /// <summary>The records of a transaction whose lookup reads a block of data from disk.</summary>
+    public double Misses { get; }
+
+    /// <summary>All blocks that the records of a transaction read from disk; at least <see cref="Misses"/>.</summary>
+    public double Blocks { get; }
+
+    /// <summary>The blocks of filters and indexes that a lookup reads from disk, from 0 to 2.</summary>
+    public double IndexBlocks { get; }
+
+    /// <summary>The size of a block of records, bytes.</summary>
+    public double BlockBytes { get; }
+
+    /// <summary>A checkpoint begins early after so many transactions, because their records take half of the room for changes.</summary>
+    public double CheckpointTransactionsMax { get; }
+
+    /// <summary>The bytes of that room that a transaction takes on average.</summary>
+    public double WaitingBytesPerTransaction { get; }
+
+    /// <summary>How many transactions fill a write buffer.</summary>
+    public double TransactionsPerFlush { get; }
+
+    /// <summary>The share of the records in checkpoints that a flush writes, from 0 to 1. The others have newer values by then.</summary>
+    public double FlushedShare { get; }
+
+    /// <summary>The bytes that a transaction writes if it is alone in its checkpoint.</summary>
+    public double BytesPerTransaction => (Load.Changes + Load.Creates) * Load.WrittenRowBytes;
+
+    /// <summary>How many different records so many transactions write.</summary>
+    public double Changed(double transactions) => (transactions * Load.Creates) + _touched.Among(transactions * Load.Changes);
+
+    /// <summary>The bytes of those records.</summary>
+    public double ChangedBytes(double transactions) => Changed(transactions) * Load.WrittenRowBytes;
+
+    /// <summary>The records of a transaction that need a lookup.</summary>
+    /// <param name="held">How many transactions were applied since the last durable checkpoint began; not negative.</param>
+    /// <param name="transactions">How many transactions follow; not negative.</param>
+    public double Lookups(double held, double transactions) => Load.Creates + ((Load.Reads + Load.Changes)
+        * (transactions * Load.Changes > 0 ? _touched.NewShare(held * Load.Changes, transactions * Load.Changes) : 1));
+
+    /// <summary>CPU time of writing the records of a checkpoint of so many transactions, nanoseconds.</summary>
+    public double CheckpointNs(NodeCosts costs, double transactions) =>
+        Changed(transactions) * (costs.Of(NodeCost.StoreWritePerAccount) + (Load.WrittenRowBytes * costs.Of(NodeCost.CheckpointPerByte)));
+
+    private double TransactionsThatChange(double records)
+    {
+        (double low, double high) = (1, TransactionsMax);
+        for (int i = 0; i < Halvings; i++)
+        {
+            double middle = Math.Sqrt(low * high);
+            (low, high) = Changed(middle) < records ? (middle, high) : (low, middle);
+        }
+        return high;
+    }
+}

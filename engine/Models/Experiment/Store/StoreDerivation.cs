@@ -1,0 +1,175 @@
+using Aurigraph.Units;
+
+namespace Aurigraph.Experiment;
+
+/// <summary>Derives the <see cref="StoreModel"/> of each node in a container from a scenario.</summary>
+internal sealed class StoreDerivation
+{
+    private const int BlockBytes = StoreModel.BlockBytes;
+
+    /// <summary>The size of the transfers that a ledger with arbitrary nonces remembers, once it has executed that many.</summary>
+    private const int RecentTransfersBytes = 8_192 * 32;
+
+    private readonly ExperimentDefinition _experiment;
+    private readonly Container _container;
+    private readonly double _existing;
+    private readonly WholeCheckpoint? _whole;
+    private readonly RecordLoad? _records;
+    private readonly LeveledTree _tree;
+    private readonly BufferedReads? _buffered;
+    private readonly RowCache _cache;
+
+    /// <summary>Prepares the derivation, if a part of the accounts exists, from 0 to 1.</summary>
+    public StoreDerivation(ExperimentDefinition experiment, Container container, double existing)
+    {
+        (_experiment, _container, _existing) = (experiment, container, existing);
+        (_whole, _records) = (WholeCheckpoint.Of(experiment, container), Executes ? RecordLoad.Of(experiment) : null);
+        double recordBytes = _records?.StoredBytes ?? 0, entry = _records?.WrittenRowBytes ?? AccountEntryBytes;
+        _tree = new LeveledTree(new ByteCount((long)(AccountBytes + recordBytes)),
+            new ByteCount((long)(Share(container.WriteBuffer).Bytes * entry / (entry + StoreModel.BufferEntryBytes))));
+        _buffered = BufferedReads.Of(experiment, container, (AccountBytes * Compression) + recordBytes);
+        _cache = _buffered is { Share: var share } ? new RowCache(share, share, IndexBlocks: 0) : DividedCache();
+    }
+
+    private StorageSettings Storage => _experiment.Storage;
+
+    private CostTable Costs => _experiment.Costs;
+
+    private Accounts Accounts => _experiment.Workload.Accounts;
+
+    private bool Executes => _container.Role != NodeRole.Slim;
+
+    private bool StoresAccounts => Executes && Storage.Engine != StateEngine.Memory && _whole is null;
+
+    private bool LooksUpAccounts => Executes && Storage.IsOnDisk;
+
+    private double Compression => Storage.IsCompressed ? Costs.StoreCompressionRatio : 1;
+
+    private double Pages => StoresAccounts && !LooksUpAccounts ? Math.Ceiling((double)Accounts.Count / StoreModel.AccountsPerPage) : 0;
+
+    private double AccountBytes => LooksUpAccounts ? Storage.DataSize.Bytes * _existing : Pages * BlockBytes;
+
+    private double AccountEntryBytes => LooksUpAccounts ? Storage.AccountSize : BlockBytes;
+
+    private double AccountReads => LooksUpAccounts ? Costs.StoreReadsPerTransaction * _experiment.Workload.AccountsInTransfers.Named : 0;
+
+    private double FlushBytes => Share(Storage.FlushSize(_container)).Bytes;
+
+    /// <summary>Validators store log and bodies, and slim nodes archive the committed stream if they follow all of it.</summary>
+    private bool Logs => _container.Role == NodeRole.Validator || DiskFootprint.Archives(_container);
+
+    /// <summary>The model.</summary>
+    public StoreModel Model() => _records is null ? OfAccounts()
+        : WithRecords(OfAccounts(), new RecordStore(_experiment, _container, _records, _tree, _cache, FlushBytes));
+
+    private static double Mean(double first, double firstWeight, double second, double secondWeight) =>
+        firstWeight + secondWeight > 0 ? ((first * firstWeight) + (second * secondWeight)) / (firstWeight + secondWeight) : first;
+
+    private ByteCount Share(ByteCount ofProcess) => new(ofProcess.Bytes * _container.Processes / _container.Nodes.Count);
+
+    private RowCache DividedCache()
+    {
+        double levels = 1 + _tree.UpperShare;
+        return RowCache.Of(Share(_container.CacheIn(Storage)).Bytes, Storage.BloomFilterBits,
+            LooksUpAccounts ? new CachedRows(AccountBytes * levels, Storage.AccountSize, AccountReads) : default,
+            _records is null ? default : new CachedRows(_records.StoredBytes * levels, _records.RowBytes, _records.Named));
+    }
+
+    /// <summary>The bytes that flushes and merges write for a byte of checkpoints.</summary>
+    /// <param name="compression">The size of data on disk, relative to its size in memory.</param>
+    /// <param name="flushedShare">The share of the checkpoints' rows that have no newer value when they are flushed.</param>
+    private (double Flushed, double Merged) Amplification(double compression, double flushedShare) => Storage.WriteAmplification is { } all
+        ? (Math.Min(all, compression), all - Math.Min(all, compression))
+        : (compression * flushedShare, _tree.MergedPerByte * compression * flushedShare);
+
+    private StoreModel OfAccounts()
+    {
+        var popularity = new AccountPopularity(Accounts.Count, Accounts.Zipf);
+        var touched = new TouchedAccounts(popularity);
+        // A flush writes each account or page once, however often the buffer holds it.
+        double notBuffered = LooksUpAccounts ? touched.FirstShare(FlushBytes / (Storage.AccountSize + StoreModel.BufferEntryBytes))
+            : StoresAccounts ? Math.Min(1, AccountBytes / Math.Max(1, FlushBytes)) : 1;
+        (double flushed, double merged) = Amplification(Compression, notBuffered);
+        (double named, double written) = _experiment.Workload.AccountsInTransfers;
+        ExecutionModel execution = Executes ? ExecutionModel.Of(_experiment) : default;
+        // Accounts fill their blocks evenly; an account that is larger than a block has a block of its own.
+        double cached = !LooksUpAccounts ? 1
+            : CheApproximation.HitRatio(popularity, Math.Max(1, BlockBytes / Storage.AccountSize), _cache.AccountShare);
+        double missed = _existing * notBuffered * (1 - cached);
+        return new StoreModel
+        {
+            HasStore = StoresAccounts,
+            OffersCachedLookups = Storage.Engine == StateEngine.RocksDb,
+            HitRatio = 1 - missed,
+            ReadsPerTransaction = AccountReads,
+            WrittenShare = named > 0 ? written / named : 1,
+            BlocksPerMiss = 1 + (DeterministicMath.Pow(StoreModel.FilterErrorPerBit, Storage.BloomFilterBits) * _tree.RunsAbove)
+                + (missed > 0 ? _cache.IndexBlocks * notBuffered / missed : 0),
+            BlockBytesOnDisk = _buffered?.MissBytes ?? (BlockBytes * Compression),
+            MergeReadShare = 1 - (_buffered?.Share ?? 0),
+            StateBytesPerTransaction = !StoresAccounts || (_records is not null && written == 0) ? 0
+                : LooksUpAccounts ? _experiment.StateBytesPerTransaction.Bytes
+                : Math.Max(1, Costs.StoreReadsPerTransaction * written) * BlockBytes,
+            LoggedPerByte = StoresAccounts ? 1 : 0,
+            RecentBytes = Executes && Costs is { Node.IsStated: true, Software: null } && Storage.Nonces != NonceRule.Ordered
+                ? RecentTransfersBytes : 0,
+            FlushedPerByte = flushed,
+            MergedPerByte = merged,
+            MergeCpuPerByteNs = merged / Compression * Costs.StoreMergePerByteNs,
+            FlushCpuPerByteNs = flushed * Costs.Node.Of(NodeCost.FlushPerByte),
+            Sharing = Costs.Node.IsStated ? _container.Nodes.Count / _container.Processes : 1,
+            SlowdownBytes = Share(_container.WriteBuffer),
+            LogBytesPerTransaction = Logs ? _experiment.TransactionBytes : 0,
+            ApplyNs = execution.TotalNs,
+            Execution = execution,
+            ReadCpuNs = Costs.StoreReadCpuNs,
+            MissCpuNs = Costs.StoreMissCpuNs,
+            ReadLatencyNs = Costs.DiskReadLatency.Nanoseconds,
+            ReadAhead = Math.Max(1, Costs.StoreReadAhead),
+            ReadThreads = _experiment.Workload.Mix is null ? 0 : Math.Max(1, Costs.StoreReadAhead),
+            Parallelism = Math.Max(1, Math.Min(_experiment.ApplyParallelism, Math.Min(_container.WholeCores, _container.Threads))),
+            Touched = LooksUpAccounts ? touched : null,
+            TransactionsPerMerge = LooksUpAccounts && Costs.StoreReadsPerTransaction * written is > 0 and var writes
+                ? LeveledTree.Level0Files * FlushBytes / (AccountEntryBytes + StoreModel.BufferEntryBytes) / writes : 0,
+            Pages = Pages,
+            Whole = _whole,
+            CheckpointTransactionsMax = _whole is not null ? double.PositiveInfinity : ProcessBudget
+                .StateBufferOf(_experiment, _container).Bytes / 2.0 / Math.Max(1, _experiment.StateBytesPerTransaction.Bytes),
+        };
+    }
+
+    /// <summary>Figures per byte are weighted by the bytes of a full checkpoint, and figures per block by the blocks.</summary>
+    private StoreModel WithRecords(StoreModel accounts, RecordStore records)
+    {
+        double transactions = Math.Min(accounts.CheckpointTransactionsMax, records.CheckpointTransactionsMax);
+        (double accountBytes, double recordBytes) = (accounts.ChangedBytes(transactions), records.ChangedBytes(transactions));
+        (double flushed, double merged) = Amplification(compression: 1, records.FlushedShare);
+        double PerByte(double ofAccounts, double ofRecords) => Mean(ofAccounts, accountBytes, ofRecords, recordBytes);
+
+        double reads = accounts.ReadsPerTransaction + records.Load.Named;
+        double misses = (accounts.ReadsPerTransaction * (1 - accounts.HitRatio)) + records.Misses;
+        double blockBytes = Mean(accounts.BlockBytesOnDisk, accounts.DiskReadsPerTransaction,
+            Math.Max(records.BlockBytes, _buffered?.MissBytes ?? 0), records.Blocks);
+        double perMerge = LeveledTree.Level0Files * records.TransactionsPerFlush;
+        return accounts with
+        {
+            Records = records,
+            WithoutRecords = accounts,
+            HasStore = true,
+            ReadsPerTransaction = reads,
+            HitRatio = reads > 0 ? 1 - (misses / reads) : 1,
+            WrittenShare = reads > 0 ? (accounts.WritesPerTransaction + records.Load.Changes + records.Load.Creates) / reads : 1,
+            BlocksPerMiss = misses > 0 ? (accounts.DiskReadsPerTransaction + records.Blocks) / misses : 1,
+            BlockBytesOnDisk = blockBytes,
+            MissCpuNs = accounts.MissCpuNs + (Math.Max(0, blockBytes - BlockBytes) * Costs.HashPerByteNs),
+            StateBytesPerTransaction = accounts.StateBytesPerTransaction + records.BytesPerTransaction,
+            LoggedPerByte = 1,
+            FlushedPerByte = PerByte(accounts.FlushedPerByte, flushed),
+            MergedPerByte = PerByte(accounts.MergedPerByte, merged),
+            MergeCpuPerByteNs = PerByte(accounts.MergeCpuPerByteNs, merged * Costs.StoreMergePerByteNs),
+            FlushCpuPerByteNs = PerByte(accounts.FlushCpuPerByteNs, flushed * Costs.Node.Of(NodeCost.FlushPerByte)),
+            TransactionsPerMerge = accounts.TransactionsPerMerge > 0 ? Math.Min(accounts.TransactionsPerMerge, perMerge) : perMerge,
+            CheckpointTransactionsMax = transactions,
+        };
+    }
+}
