@@ -44,8 +44,9 @@ public static class RandomScenario
         new DrawnSettings(swarm, outline).Draw();
         if (ScenarioReader.ExperimentOf(swarm.Keys.ToYaml()) is not { } settings)
             return ReadKeys();
-        deployment.Fit(settings);
         DrawnMix.Draw(swarm, outline, settings);
+        // Records need a cache and write buffers wherever the accounts are.
+        deployment.Fit(outline.Has(Feature.MixRecords) ? ScenarioReader.ExperimentOf(swarm.Keys.ToYaml()) ?? settings : settings);
         // Clients that time out send their large transactions again, which multiplies the backlog.
         if (!isLive && (HasHugeAccounts(settings) || (outline.IsFullSize && settings.Workload.Retry is { Timeout: not null })))
             swarm.Keys.Set("drain", $"{LongDrains * drainMs}ms");

@@ -35,6 +35,11 @@ internal sealed class LedgerOptions
         Description = "With --live: give each design a mix of transfers, contracts and documents, and overload every second design.",
     };
 
+    private readonly Option<bool> _records = new("--records")
+    {
+        Description = "With --live: give each design a load with records and an emulated disk, and overload that disk.",
+    };
+
     private readonly Option<string> _repeat = new("--repeat")
     {
         Description = "With --live: runs the first K designs live twice, to show how much two runs differ. Default: 0.",
@@ -42,14 +47,19 @@ internal sealed class LedgerOptions
     };
 
     /// <summary>Adds the options to a command.</summary>
-    public LedgerOptions(Command command) => ArgumentReading.Declare(command, [_live, _designs, _seed, _costs, _repeat, _mixes], reading =>
+    public LedgerOptions(Command command) =>
+        ArgumentReading.Declare(command, [_live, _designs, _seed, _costs, _repeat, _mixes, _records], Check);
+
+    private void Check(ArgumentReading reading)
     {
+        Option[] flags = [.. ((Option<bool>[])[_mixes, _records]).Where(reading.Flag)];
+        if (flags.Length > 1)
+            reading.Add(_records, "it excludes --mixes; remove one of them");
         if (Read(reading) is not null)
             return;
-        Option[] flags = reading.Flag(_mixes) ? [_mixes] : [];
         foreach (Option option in ((Option[])[_designs, _seed, _costs, _repeat]).Where(o => reading.Text(o) is not null).Concat(flags))
             reading.Add(option, "it applies only to live runs; add --live, or remove it");
-    });
+    }
 
     /// <summary>Reads the options; null without <c>--live</c>.</summary>
     public LedgerRequest? Read(ArgumentReading reading)
@@ -61,6 +71,7 @@ internal sealed class LedgerOptions
             (int)reading.Whole(_repeat, (ulong)designs, 0, $"from 0 to the number of designs, {designs},"))
         {
             HasMixes = reading.Flag(_mixes),
+            HasRecords = reading.Flag(_records),
         };
     }
 }
@@ -75,6 +86,10 @@ internal sealed record LedgerRequest(int Designs, ulong Seed, string? Costs, int
     /// <summary>Whether the designs have mixes.</summary>
     public bool HasMixes { get; init; }
 
+    /// <summary>Whether their loads have records.</summary>
+    public bool HasRecords { get; init; }
+
     /// <summary>The design with a number, from 1.</summary>
-    public DrawnDesign DesignOf(int number) => HasMixes ? DesignDraw.WithMix(Seed, number) : DesignDraw.Of(Seed, number);
+    public DrawnDesign DesignOf(int number) =>
+        HasRecords ? DesignDraw.WithRecords(Seed, number) : HasMixes ? DesignDraw.WithMix(Seed, number) : DesignDraw.Of(Seed, number);
 }

@@ -26,6 +26,12 @@ public sealed record LedgerMetric(string Path, string Key, string Words, string 
     /// <summary>What an overloaded design commits.</summary>
     public static LedgerMetric Throughput { get; } = new("throughput.committedTps", "throughput", "highest throughput", "/s");
 
+    /// <summary>The blocks that a state store reads for a transaction.</summary>
+    public static LedgerMetric DiskReads { get; } = new("storage.readsPerTransaction", "reads", "disk reads per transaction", "count");
+
+    /// <summary>What all nodes write to their disks.</summary>
+    public static LedgerMetric WrittenBytes { get; } = new("storage.writtenBytesPerSecond", "written", "written bytes", "B/s");
+
     /// <summary>All of them, in the order of reports.</summary>
-    public static IReadOnlyList<LedgerMetric> All { get; } = [P50, P95, Cpu, CpuPerTransaction, Memory, Throughput];
+    public static IReadOnlyList<LedgerMetric> All { get; } = [P50, P95, Cpu, CpuPerTransaction, Memory, Throughput, DiskReads, WrittenBytes];
 }

@@ -186,7 +186,7 @@ internal sealed class HistoryRules(NodeId self, int validators, LedgerTrail trai
     {
         (NodeId node, Peer? peer) = Validators.Where(p => HasOtherResults(p.Key)).OrderBy(p => !p.Value.IsReachable).FirstOrDefault();
         return peer?.DiffersAt is { } differing
-            ? new DivergenceSearch(node, trail, peer.SameAt < differing ? peer.SameAt : LogIndex.Zero, differing) : null;
+            ? new DivergenceSearch(node, trail, peer.SameBalancesAt < differing ? peer.SameBalancesAt : LogIndex.Zero, differing) : null;
     }
 
     private bool Confirms(Peer peer) => !Differs(peer) && (!peer.Compares || (peer.SameAt > LogIndex.Zero && peer.SameAt >= _start));
@@ -229,6 +229,8 @@ internal sealed class HistoryRules(NodeId self, int validators, LedgerTrail trai
             return;
         }
         peer.SameAt = LogIndex.Max(peer.SameAt, theirs.Index);
+        if (mine.Balances != 0 && theirs.Balances != 0)
+            peer.SameBalancesAt = LogIndex.Max(peer.SameBalancesAt, theirs.Index);
         if (peer.DiffersAt < theirs.Index)
             peer.DiffersAt = null; // A snapshot has repaired one of the two.
     }
@@ -267,6 +269,10 @@ internal sealed class HistoryRules(NodeId self, int validators, LedgerTrail trai
         public LogIndex ComparedAt { get; set; }
 
         public LogIndex SameAt { get; set; }
+
+        /// <summary>The highest entry after which both have the same balances. The point of a snapshot has none, so it shows only that the
+        /// entries are the same.</summary>
+        public LogIndex SameBalancesAt { get; set; }
 
         public LogIndex? DiffersAt { get; set; }
 

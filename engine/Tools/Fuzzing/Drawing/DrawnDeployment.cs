@@ -124,16 +124,14 @@ internal sealed class DrawnDeployment
     /// <summary>Room for the state, and for all that clients may submit.</summary>
     private ByteCount DiskNeeded(ExperimentDefinition experiment, Container container)
     {
-        const double ChanceFactor = 2, RecordsMax = 150, RecordRoomBytes = 20_000;
+        const double ChanceFactor = 2, NewRecordBytesMax = 20_000;
         int attempts = 1 + (experiment.Workload.Retry?.Max ?? 0);
         double transactions = ChanceFactor * attempts * _outline.Rate * experiment.LoadTime.Seconds;
         double submitted = transactions * experiment.TransactionBytes;
         double log = DiskFootprint.Segments(0, container.Role == NodeRole.Validator ? submitted : 0);
         double archive = DiskFootprint.Archives(container) ? DiskFootprint.Segments(0, submitted) : 0;
         double ofNode = log + archive + DiskFootprint.SegmentBytes + DiskFootprint.State(experiment, container, existing: 1);
-        // The mix is drawn later, so this is the most that its records and their write buffers can take.
-        double records = !_outline.NeedsDatabase ? 0
-            : ((RecordsMax + transactions) * RecordRoomBytes) + (container.WriteBuffer * container.WriteBuffers).Bytes;
+        double records = _outline.NeedsDatabase ? transactions * NewRecordBytesMax : 0;
         return new ByteCount((long)(ofNode + records) * container.Nodes.Count);
     }
 

@@ -49,6 +49,29 @@ public sealed class DesignDraw
         return draw.Design(number, isOverloaded) with { Mix = draw.Mix(), Threads = draw.Deal("threads", [1, 2]) };
     }
 
+    /// <summary>A design whose load has records, from half to twenty times as many as its cache holds. It overloads an emulated
+    /// disk.</summary>
+    public static DrawnDesign WithRecords(ulong seed, int number)
+    {
+        DesignDraw draw = new(new SeededGenerator(seed).Derive("records"), number - 1);
+        int cacheMb = draw.Deal("record cache", [8, 16]), bytes = draw.Deal("record size", [200, 1_000, 1_000, 4_000]);
+        return Frugal(draw.Design(number, isOverloaded: true)) with
+        {
+            Validators = draw.Deal("record validators", [1, 3]),
+            SharesProcess = false,
+            Business = 1,
+            Slim = 0,
+            Protocol = ClientProtocol.Driver,
+            Limit = DrawnLimit.DiskWrites,
+            Budget = draw.LogUniform("writes", 6, 16),
+            CacheMb = cacheMb,
+            WriteBufferMb = 8,
+            Mix = draw.RecordMix(bytes),
+            Records = new DrawnRecords((int)(draw.LogUniform("state", 0.5, 20) * cacheMb * 1e6 / bytes),
+                draw.Deal("skew", [0, 0, 0.99]), (int)draw.LogUniform("reads", 1_000, 3_000)),
+        };
+    }
+
     /// <summary>The highest rates need all of these at once, which separate decks would hardly ever deal.</summary>
     private static DrawnDesign Fastest(DrawnDesign design) =>
         design with { IsSigned = false, IsOnDisk = false, HasWholeCheckpoints = true, Accounts = 1_000_000 };
@@ -135,6 +158,14 @@ public sealed class DesignDraw
                 + $"reads: {Deal("reads", [0, 1, 3, 6])}, writes: {Deal("writes", [1, 2, 2, 4])}, hot: {hot} }}",
             $"{{ name: document, share: {documents}%, size: {Deal("document size", [2, 6, 12])}KB }}",
         ];
+    }
+
+    private string[] RecordMix(int bytes)
+    {
+        (int reads, int changes, int creates) = Deal("record shares", [(50, 50, 0), (95, 5, 0), (0, 100, 0), (40, 30, 30), (10, 0, 90)]);
+        (string Use, int Share)[] kinds = [("reads", reads), ("changes", changes), ("creates", creates)];
+        return [.. kinds.Where(kind => kind.Share > 0)
+            .Select(kind => $"{{ name: {kind.Use}, share: {kind.Share}%, writes: 0, records: {{ {kind.Use}: 1, size: {bytes}B }} }}")];
     }
 
     private T Deal<T>(string choice, T[] deck)

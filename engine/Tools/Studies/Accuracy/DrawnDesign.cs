@@ -75,6 +75,9 @@ public sealed record DrawnDesign
     /// <summary>The items of <c>workload.mix</c> in YAML; none for plain transfers.</summary>
     public IReadOnlyList<string> Mix { get; init; } = [];
 
+    /// <summary>The records that its mix uses; null if it uses none.</summary>
+    public DrawnRecords? Records { get; init; }
+
     /// <summary>The threads that execute a mix; at least 1.</summary>
     public int Threads { get; init; } = 1;
 
@@ -92,3 +95,9 @@ public sealed record DrawnDesign
     /// <param name="tps">Offered transactions per second.</param>
     public string Yaml(LedgerMachine machine, long tps) => new DrawnScenario(this, machine).Text(tps);
 }
+
+/// <summary>The records of a drawn design.</summary>
+/// <param name="Existing">How many the ledger starts with.</param>
+/// <param name="Zipf">The exponent of their popularity; 0 if all are equally popular.</param>
+/// <param name="ReadsPerSecond">How many blocks each emulated disk reads in a second.</param>
+public sealed record DrawnRecords(int Existing, double Zipf, int ReadsPerSecond);

@@ -14,6 +14,7 @@ internal sealed class DrawnScenario(DrawnDesign design, LedgerMachine machine)
     /// for seconds at a time, with compactions.</summary>
     private (int Warmup, int Window) Seconds => design switch
     {
+        { Records: not null } => (20, 25), // Several rounds of merges.
         { HasSlowDevice: true } => (10, 12),
         { IsOverloaded: true } => (design.Protocol.Polls() ? 18 : 14, 18),
         { Use: not null } => (16, 10),
@@ -27,10 +28,14 @@ internal sealed class DrawnScenario(DrawnDesign design, LedgerMachine machine)
     private string Hosts =>
         design.HasSlowDevice ? "" : Invariant($"{{ id: here, cores: {machine.Cores}, memory: {machine.MemoryBytes / 1_000_000}MB }}");
 
+    private string Reads => design.Records is { } records ? Invariant($", diskReadIops: {records.ReadsPerSecond}/s") : "";
+
+    private string Skew => design.Records is { Zipf: > 0 and double zipf } ? Invariant($", skew: {{ zipf: {zipf} }}") : "";
+
     private string Costs => design.Limit switch
     {
         DrawnLimit.DiskReads => Invariant($"{{ base: {LedgerFolder.CostsName}, diskReadIops: {design.Budget:0}/s }}"),
-        DrawnLimit.DiskWrites => Invariant($"{{ base: {LedgerFolder.CostsName}, diskBandwidth: {design.Budget:0.##}MB/s }}"),
+        DrawnLimit.DiskWrites => Invariant($"{{ base: {LedgerFolder.CostsName}, diskBandwidth: {design.Budget:0.##}MB/s{Reads} }}"),
         _ => LedgerFolder.CostsName,
     };
 
@@ -65,7 +70,7 @@ internal sealed class DrawnScenario(DrawnDesign design, LedgerMachine machine)
             workload:
               client: { protocol: {{design.Protocol.Name()}}{{OnHost}} }
               transactionSize: {{design.TransactionBytes}}B
-              accounts: { count: {{design.Accounts}} }
+              accounts: { count: {{design.Accounts}}{{Skew}} }
               stages: [ {{(design.Use is null ? "" : Election)}}{ rate: {{tps}}/s, for: rest } ]
             {{string.Concat(OptionalLines().Select(line => line + "\n"))}}
             """).ReplaceLineEndings("\n");
@@ -81,6 +86,8 @@ internal sealed class DrawnScenario(DrawnDesign design, LedgerMachine machine)
 
     private IEnumerable<string> OptionalLines()
     {
+        if (design.Records is { } records)
+            yield return Invariant($"  records: {{ existing: {records.Existing} }}");
         if (design.Mix.Count > 0)
         {
             yield return $"  mix:{string.Concat(design.Mix.Select(kind => $"\n    - {kind}"))}";

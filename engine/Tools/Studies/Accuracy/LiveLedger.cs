@@ -18,6 +18,9 @@ namespace Aurigraph.Studies.Accuracy;
 /// <param name="say">Receives a line for each design and each failure.</param>
 public sealed class LiveLedger(LedgerFolder folder, LedgerMachine machine, ILedgerWorlds worlds, Action<string> say)
 {
+    /// <summary>Disk reads are compared from so many projected blocks for a transaction on.</summary>
+    private const double ReadsMin = 0.02;
+
     private readonly List<MeasuredRow> _rows = [];
     private readonly List<string> _failures = [];
 
@@ -38,8 +41,7 @@ public sealed class LiveLedger(LedgerFolder folder, LedgerMachine machine, ILedg
         {
             (DrawnDesign design, long tps) = new DrawnLoad(machine, Project).Of(drawn);
             (LoadedScenario scenario, RunResult projected, RunResult measured) = Compare(design, tps);
-            LedgerMetric[] metrics = design.IsOverloaded ? [LedgerMetric.CpuPerTransaction, LedgerMetric.Memory, LedgerMetric.Throughput]
-                : [LedgerMetric.P50, LedgerMetric.P95, LedgerMetric.CpuPerTransaction, LedgerMetric.Memory];
+            LedgerMetric[] metrics = MetricsOf(design, projected);
             // An overload keeps the cores busy in every second, so only their mean speed matters.
             MachineSpeed? speed = design.IsOverloaded && measured.MachineSpeed is { } all ? all with { Rows = [] } : measured.MachineSpeed;
             RunResult? corrected = AtSpeed(speed, scenario);
@@ -70,6 +72,16 @@ public sealed class LiveLedger(LedgerFolder folder, LedgerMachine machine, ILedg
             say($"failed: {_failures[^1]}");
         }
     }
+
+    private static LedgerMetric[] MetricsOf(DrawnDesign design, RunResult projected) => design switch
+    {
+        // The relative error of a few reads says nothing.
+        { Records: not null } when projected.Storage.ReadsPerTransaction >= ReadsMin =>
+            [LedgerMetric.Memory, LedgerMetric.Throughput, LedgerMetric.DiskReads, LedgerMetric.WrittenBytes],
+        { Records: not null } => [LedgerMetric.Memory, LedgerMetric.Throughput, LedgerMetric.WrittenBytes],
+        { IsOverloaded: true } => [LedgerMetric.CpuPerTransaction, LedgerMetric.Memory, LedgerMetric.Throughput],
+        _ => [LedgerMetric.P50, LedgerMetric.P95, LedgerMetric.CpuPerTransaction, LedgerMetric.Memory],
+    };
 
     private static bool IsDisturbed(RunResult result) => result.Warnings.Any(w => w.Code == ForeignLoad.WarningCode);
 
