@@ -27,7 +27,7 @@ internal static class ObstacleWords
         Resources.LogWriter or Resources.ArchiveWriter => "the one thread that writes a node's log or archive is too busy",
         Resources.DiskBandwidth or Resources.StreamDisk => "the disks are too busy",
         Resources.StoreReads => "reading the accounts from disk takes too long",
-        Resources.StoreMerging or Resources.Checkpoints => "writing the accounts to disk takes too long",
+        Resources.StoreMerging or Resources.Checkpoints => "writing the state to disk takes too long",
         Resources.Memory => "the memory is too small",
         Resources.Mempool or Resources.InFlightCap or Resources.Uncommitted => "a fixed limit allows too few open transactions",
         Resources.Gateway => "the gateway has too few cores",

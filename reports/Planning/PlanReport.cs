@@ -59,6 +59,12 @@ public static class PlanReport
     {
         if (PayingTwice(answer) is { } warning)
             yield return warning;
+        if (RecordLoad.Of(answer.Scenario) is { Creates: > 0 } records)
+        {
+            string age = NumberFormat.Span(answer.Rules.HorizonOfBill(answer.Scenario).Seconds);
+            yield return $"designs must hold the {NumberFormat.DiskSize(records.StoredBytes)} of records that the target creates in {age}; "
+                + "--horizon sets that age";
+        }
         if ((answer.Order?.Obstacle ?? answer.First.Obstacle)?.Condition is { } condition)
             yield return $"the target needs {condition}";
         Plan shown = answer.Order?.Design ?? answer.Nearest ?? answer.First;

@@ -48,7 +48,7 @@ internal static class LimitCause
         Resources.EventLoop or Resources.StreamLoop => $"the one thread that handles the messages of a node ({limit.Where})",
         Resources.LogWriter => "the one thread that writes the log of a validator",
         Resources.ArchiveWriter => "the one thread that writes an archive",
-        Resources.Checkpoints => "the time that it takes to write the balances to disk",
+        Resources.Checkpoints => "the time that it takes to write the state to disk",
         Resources.Apply => "the time that it takes to execute transactions one after another",
         Resources.StoreReads => "the time that it takes to read balances that are not in the cache",
         Resources.StoreMerging => "the compaction of the state store",

@@ -1,3 +1,4 @@
+using Aurigraph.Capacity.Horizons;
 using Aurigraph.Capacity.Study;
 using Aurigraph.Reports.Capacity.Tables;
 using Aurigraph.Reports.Capacity.Wording;
@@ -35,9 +36,12 @@ internal static class CurveDrawing
         (int width, int steps, int lanes) = narrow ? (368, 4, 5) : (560, 6, 3);
         double right = width - 12, smallest = all.Min(p => p.X), largest = all.Max(p => p.X);
         bool isWide = smallest > 0 && largest / smallest > 60;
-        Axis inputs = (isWide ? Axis.Logarithmic(smallest, largest, steps) : Axis.UpTo(largest, steps))
-            with { Title = curves[0].Curve.InputLabel, Label = NumberFormat.Short };
-        Axis outputs = Axis.FromZero(all.Max(p => p.Y!.Value), 4) with { Title = curves[0].Curve.OutputLabel, Label = NumberFormat.Short };
+        Axis inputs = name == Ageing.CurveName ? Ages(smallest, largest)
+            : (isWide ? Axis.Logarithmic(smallest, largest, steps) : Axis.UpTo(largest, steps))
+                with { Title = curves[0].Curve.InputLabel, Label = NumberFormat.Short };
+        double[] levels = [.. curves.Select(c => c.Curve.Level).OfType<double>().Distinct()];
+        Axis outputs = Outputs([.. all.Select(p => p.Y!.Value)], levels)
+            with { Title = curves[0].Curve.OutputLabel, Label = NumberFormat.Short };
         double End(CapacityCurve curve) => inputs.Place(curve.Points.Where(IsDrawable).Max(p => (double?)p.X) ?? smallest, Left, right);
         (int Lane, double Middle)[] labels =
             EndLabels.Place([.. curves.Select(c => EndLabels.Of(c.Scenario.Short, End(c.Curve)))], Left, width, lanes);
@@ -45,7 +49,7 @@ internal static class CurveDrawing
         SvgCanvas canvas = new(narrow ? "narrow" : "wide", width, (int)bottom + 38, CapacityFindings.Curve(view, name) + ".");
         ChartFrame frame = new(canvas, inputs, outputs) { Left = Left, Top = top, Right = right, Bottom = bottom };
         frame.DrawAxes();
-        foreach (double level in curves.Select(c => c.Curve.Level).OfType<double>().Distinct().Where(outputs.Contains))
+        foreach (double level in levels)
             DrawLevel(frame, level);
         foreach (((ScenarioView scenario, CapacityCurve curve), (int lane, double middle)) in curves.Zip(labels))
         {
@@ -59,6 +63,32 @@ internal static class CurveDrawing
             });
         }
         return canvas;
+    }
+
+    /// <summary>An axis of ages in days, with ticks at times that people name.</summary>
+    private static Axis Ages(double youngest, double oldest)
+    {
+        (double Days, string Label)[] named =
+        [
+            (1.0 / 86_400, "1 s"), (1.0 / 1_440, "1 min"), (1.0 / 24, "1 hour"), (1, "1 day"), (7, "1 week"), (30, "30 days"),
+            (365, "1 year"), (3_650, "10 years"),
+        ];
+        var range = Axis.Logarithmic(youngest, oldest);
+        return range with
+        {
+            Ticks = [.. named.Select(tick => tick.Days).Where(range.Contains)],
+            Label = days => Array.Find(named, tick => tick.Days == days).Label,
+            Title = "age of the ledger",
+        };
+    }
+
+    /// <summary>A level must stay visible, even if it is far below the highest value.</summary>
+    private static Axis Outputs(double[] values, double[] levels)
+    {
+        const double LinearRatioMax = 10;
+        double highest = values.Concat(levels).Max();
+        return levels.Length > 0 && highest > LinearRatioMax * levels.Min()
+            ? Axis.Logarithmic(values.Concat(levels).Min(), highest, 4) : Axis.FromZero(highest, 4);
     }
 
     private static void DrawLevel(ChartFrame frame, double tps)

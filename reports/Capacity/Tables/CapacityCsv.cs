@@ -1,3 +1,4 @@
+using Aurigraph.Capacity.Horizons;
 using Aurigraph.Capacity.Study;
 using Aurigraph.Reports.Capacity.Document;
 using Aurigraph.Reports.Capacity.Wording;
@@ -66,6 +67,7 @@ internal static class CapacityCsv
     {
         object?[] Row(string kind, CurvePoint point) =>
             [scenario, curve.Name, kind, point.X, point.Y, curve.InputLabel, curve.OutputLabel];
-        return curve.Points.Select(p => Row("simulated", p)).Concat((curve.Fit?.Points ?? []).Select(p => Row("fitted", p)));
+        string origin = curve.Name == Ageing.CurveName ? "estimated" : "simulated";
+        return curve.Points.Select(p => Row(origin, p)).Concat((curve.Fit?.Points ?? []).Select(p => Row("fitted", p)));
     }
 }

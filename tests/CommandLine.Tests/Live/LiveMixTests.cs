@@ -33,6 +33,19 @@ public sealed class LiveMixTests
         thresholds: [ lost == 0 ]
         """;
 
+    [Fact]
+    public async Task Real_nodes_agree_on_the_records_of_a_mix()
+    {
+        using var folder = ScenarioFolder.With("mix.yaml", Scenario);
+        const string Mix = "workload.mix=[{name: trade, share: 100%, cpu: 200us, records: {reads: 1, changes: 1, creates: 1, size: 2KB}}]";
+
+        (await folder.RunAsProcessAsync(["run", "mix.yaml", "--live", "--set", Mix, "--set", "storage.state=memory"])).Exits(0);
+
+        JsonNode summary = JsonNode.Parse(await File.ReadAllTextAsync(folder["results/mix/summary.json"]))!;
+        Assert.InRange((int)summary["throughput"]!["final"]!, 100, 400);
+        Assert.NotNull(summary["storage"]!["readsPerTransaction"]);
+    }
+
     [Theory]
     [InlineData("workload.client.protocol=driver")]
     [InlineData("workload.client.protocol=http")]

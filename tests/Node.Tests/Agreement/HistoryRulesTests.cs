@@ -140,6 +140,25 @@ public sealed class HistoryRulesTests
     }
 
     [Fact]
+    public void A_point_without_balances_does_not_hide_an_earlier_difference()
+    {
+        Member[] validators = [new(V1, 10), new(V2, 10)];
+        Member business = new(Business, 10) { MiscalculatesAt = 13 };
+        Array.ForEach(validators, validator => Meet(business, validator));
+        validators[0].Apply(19);
+        validators[0].Trail.Add(LedgerPoint.Of(new LogIndex(20), new Term(1), 20, balancesHash: null)); // As after a snapshot.
+        business.Apply(20);
+        Meet(business, validators[0]);
+        foreach (Member member in validators.Append(business))
+            member.Apply(30);
+
+        for (int round = 0; round < 6; round++)
+            Array.ForEach(validators, validator => Meet(business, validator));
+
+        Assert.Matches("since entry (13|21 or earlier)$", business.Rules.Divergence!.Finding);
+    }
+
+    [Fact]
     public void A_validator_with_other_results_than_most_voters_is_foreign_although_another_one_shares_them()
     {
         Member[] all = [.. Enumerable.Range(1, 5).Select(n => new Member(NodeId.Validator(n), 10) { MiscalculatesAt = n < 3 ? 11 : 99 })];

@@ -33,5 +33,6 @@ public sealed record LedgerMetric(string Path, string Key, string Words, string 
     public static LedgerMetric WrittenBytes { get; } = new("storage.writtenBytesPerSecond", "written", "written bytes", "B/s");
 
     /// <summary>All of them, in the order of reports.</summary>
-    public static IReadOnlyList<LedgerMetric> All { get; } = [P50, P95, Cpu, CpuPerTransaction, Memory, Throughput, DiskReads, WrittenBytes];
+    public static IReadOnlyList<LedgerMetric> All { get; } =
+        [P50, P95, Cpu, CpuPerTransaction, Memory, Throughput, DiskReads, WrittenBytes];
 }

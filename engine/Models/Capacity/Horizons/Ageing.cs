@@ -19,8 +19,11 @@ public sealed class Ageing(ExperimentDefinition experiment, double tps)
 
     private const double SecondsPerDay = 86_400;
 
-    /// <summary>The curve has two points for each of so many powers of ten before the horizon.</summary>
-    private const int Decades = 4;
+    /// <summary>The curve has two points for each power of ten. It begins between so many of them before the horizon.</summary>
+    private const int DecadesMin = 2, DecadesMax = 6;
+
+    /// <summary>It begins where the highest load is still this share of a new ledger's, if it can.</summary>
+    private const double YoungShare = 0.9;
 
     /// <summary>A ceiling that falls by less than this factor does not explain why a knee falls.</summary>
     private const double FallMin = 1.03;
@@ -78,8 +81,10 @@ public sealed class Ageing(ExperimentDefinition experiment, double tps)
     internal CapacityCurve Curve(AgedKnees knees)
     {
         Func<double, double> highest = Highest(knees);
-        IEnumerable<double> ages = Enumerable.Range(-2 * Decades, (2 * Decades) + 1)
-            .Select(step => knees.Seconds * DeterministicMath.Pow(10, step / 2.0));
+        double Before(double decades) => knees.Seconds / DeterministicMath.Pow(10, decades);
+        int first = Enumerable.Range(DecadesMin, DecadesMax - DecadesMin)
+            .FirstOrDefault(decades => highest(Before(decades)) >= YoungShare * knees.Young, DecadesMax);
+        IEnumerable<double> ages = Enumerable.Range(0, (2 * first) + 1).Select(step => Before(first - (step / 2.0)));
         return new CapacityCurve
         {
             Name = CurveName,

@@ -149,7 +149,8 @@ public static class Horizon
         Func<double, double> highest = ageing.Highest(knees);
         return When(t => highest(t) < tps, knees.Seconds, HorizonLimit.State, "") is not { } end ? null : end with
         {
-            Cause = $"the state has grown to {NumberFormat.DiskSize(ageing.StateBytesAt(end.Seconds))}, and the load is no longer sustained",
+            Cause = $"the state has grown to {NumberFormat.DiskSize(ageing.StateBytesAt(end.Seconds))}, "
+                + "and the load is no longer sustained",
         };
     }
 

@@ -47,7 +47,8 @@ public static class DiskFootprint
         long buffer = container.WriteBuffer.Bytes * container.Processes / container.Nodes.Count;
         if (container.Role == NodeRole.Slim)
             return buffer;
-        (var whole, double? records) = (WholeCheckpoint.Of(experiment, container), RecordLoad.Of(experiment)?.StoredBytes);
+        (WholeCheckpoint? whole, double? records) =
+            (WholeCheckpoint.Of(experiment, container), RecordLoad.Of(experiment)?.StoredBytes);
         double files = 2.0 * (whole?.Bytes ?? 0); // The last whole checkpoint stays until the next one is durable.
         if (whole is not null && records is null)
             return files + buffer;

@@ -7,13 +7,15 @@ namespace Aurigraph.Live.Nodes;
 
 /// <summary>Records in the journals at regular intervals what the nodes of a process have used so far. Thread-safe.
 /// <para>The system measures CPU time and memory per process, and the shares of the nodes add up to that. CPU time is divided in
-/// proportion to that of their loops. Of the memory, each node has what its accounts hold, and an equal share of the rest.</para></summary>
+/// proportion to that of their loops. Of the memory, each node has what its accounts hold, and an equal share of the rest. What
+/// RocksDB writes in the background is divided equally too.</para></summary>
 internal sealed class UsageSampler : IDisposable
 {
     private static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(200);
 
     private readonly Lock _gate = new();
     private readonly List<Sampled> _nodes = [];
+    private readonly MergeWrites _merges = new();
     private readonly Timer _timer;
     private long _cpu;
     private RuntimeUse _collector;
@@ -36,8 +38,7 @@ internal sealed class UsageSampler : IDisposable
                 Sample();
                 _nodes.Remove(sampled);
                 UsageSample last = counters.Sample();
-                journal.On(new ResourcesUsed(
-                    node, last with { CpuNanoseconds = sampled.Cpu, Runtime = sampled.Runtime, Memory = new long[last.Memory.Count] }));
+                journal.On(new ResourcesUsed(node, sampled.Complete(last) with { Memory = new long[last.Memory.Count] }));
             }
         };
     }
@@ -59,18 +60,16 @@ internal sealed class UsageSampler : IDisposable
             var collector = new RuntimeUse(0, GC.GetTotalAllocatedBytes(), (long)GC.GetTotalPauseDuration().TotalNanoseconds);
             RuntimeUse collected = collector.With(_collector, (now, before) => Math.Max(0, now - before) / samples.Length);
             (_cpu, _collector) = (cpu, collector);
+            long merged = _merges.Take() / samples.Length;
             for (int i = 0; i < _nodes.Count; i++)
             {
                 Sampled node = _nodes[i];
                 node.Cpu += (long)(weights[i] * cpuPerWeight);
                 long writing = Math.Max(0, samples[i].Runtime.WriterNanoseconds - node.Runtime.WriterNanoseconds);
                 node.Runtime += collected with { LoopNanoseconds = weights[i] - 1, WriterNanoseconds = writing };
-                node.Journal.On(new ResourcesUsed(node.Id, samples[i] with
-                {
-                    CpuNanoseconds = node.Cpu,
-                    Runtime = node.Runtime,
-                    ResidentBytes = samples[i].Memory.Sum() + rest,
-                }));
+                node.Merged += merged;
+                UsageSample sample = node.Complete(samples[i]) with { ResidentBytes = samples[i].Memory.Sum() + rest };
+                node.Journal.On(new ResourcesUsed(node.Id, sample));
             }
         }
     }
@@ -90,6 +89,13 @@ internal sealed class UsageSampler : IDisposable
 
         /// <summary>Its loop and its share of garbage collection so far.</summary>
         public RuntimeUse Runtime { get; set; }
+
+        /// <summary>Its share of the bytes that RocksDB has flushed and merged so far.</summary>
+        public long Merged { get; set; }
+
+        /// <summary>Adds its shares of the process to what the node has counted itself.</summary>
+        public UsageSample Complete(UsageSample own) =>
+            own with { CpuNanoseconds = Cpu, Runtime = Runtime, WrittenBytes = own.WrittenBytes + Merged };
 
         /// <summary>Returns the CPU time of its loop since the last call, in nanoseconds.</summary>
         public long TakeLoopTime()

@@ -15,7 +15,7 @@ public sealed record UsageSample
     /// <summary>Bytes received from them.</summary>
     public required long ReceivedBytes { get; init; }
 
-    /// <summary>Bytes written by the log and the stores.</summary>
+    /// <summary>Bytes written by the log and the stores. On Linux, they include the flushes and merges of RocksDB.</summary>
     public required long WrittenBytes { get; init; }
 
     /// <summary>Time during which a durable write or a read waited for the disk, in nanoseconds.</summary>

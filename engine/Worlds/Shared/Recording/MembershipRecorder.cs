@@ -14,6 +14,7 @@ public sealed class MembershipRecorder(IReadOnlyList<NodeId> first, QuorumRule r
     private readonly Dictionary<NodeId, LogIndex> _reached = [];
     private LogIndex _index;
     private MemberConfiguration? _configuration;
+    private IReadOnlyList<NodeId> _earlierVoters = first;
 
     /// <summary>The current voters, in order.</summary>
     public IReadOnlyList<NodeId> Voters { get; private set; } = first;
@@ -37,6 +38,11 @@ public sealed class MembershipRecorder(IReadOnlyList<NodeId> first, QuorumRule r
     /// votes.</summary>
     public bool Counts(NodeId node) => node.Role != NodeRole.Validator || Voters.Contains(node);
 
+    /// <summary>Whether some validators can elect a leader as far as the last change of members is concerned. If none of them knows that
+    /// it was committed, they still count the voters before it.</summary>
+    public bool AgreeOnVoters(IReadOnlyCollection<NodeId> validators) => validators.Any(v => _reached.GetValueOrDefault(v) >= _index)
+        || _earlierVoters.Intersect(validators).Count() >= rule.Size(_earlierVoters.Count);
+
     /// <summary>Raised when <see cref="Members"/> or <see cref="Needed"/> have changed.</summary>
     public event Action? Changed;
 
@@ -50,6 +56,7 @@ public sealed class MembershipRecorder(IReadOnlyList<NodeId> first, QuorumRule r
             _configuration = configuration;
         if (index <= _index)
             return;
+        _earlierVoters = Voters;
         (_index, Voters, Members) = (index, configuration.AllVoters, configuration.Members);
         Needed = [.. Needed.Union(Members)];
         Changed?.Invoke();

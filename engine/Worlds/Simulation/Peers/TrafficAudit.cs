@@ -18,7 +18,8 @@ internal sealed class TrafficAudit(SimulatedWorld world, Action<string?> note)
     private readonly NodeMap<BatchId> _proposed = new();
     private readonly NodeMap<BatchId> _refused = new();
 
-    // For each subscriber, whom it has last asked for the stream.
+    // For each subscriber, whom it has first and last asked for the stream.
+    private readonly NodeMap<NodeId> _firstPublishers = new();
     private readonly NodeMap<NodeId> _publishers = new();
 
     /// <summary>The children that take the stream from a validator, although they should have gone back to their parents. A node that
@@ -39,7 +40,7 @@ internal sealed class TrafficAudit(SimulatedWorld world, Action<string?> note)
         else if (message is ProposalRejected { Reason: not (ProposalRejection.NotLeader or ProposalRejection.Gap) } rejected)
             _refused.At(to) = rejected.First;
         else if (message is StreamSubscribe { IsQuestion: false, Content: not StreamContent.None })
-            _publishers.At(from) = to;
+            (_firstPublishers.At(from), _publishers.At(from)) = (_publishers[from].IsNone ? to : _firstPublishers[from], to);
     }
 
     /// <summary>A relay may keep too little for its children, and a leader may drop a body before a slow follower has it. So those
@@ -49,7 +50,12 @@ internal sealed class TrafficAudit(SimulatedWorld world, Action<string?> note)
         Proposal { References: [var first, ..] } when first.Id == _proposed[from] && first.Id != _refused[from] => "proposes a batch again",
         BodyPull when world.Experiment.Consensus.Dissemination == DisseminationMode.Parallel => "asks for a body",
         SnapshotChunk when to.Role != NodeRole.Slim => "sends a snapshot",
-        StreamSubscribe { IsQuestion: false, Content: not StreamContent.None } when from.Role != NodeRole.Slim => "subscribes anew",
+        StreamSubscribe { IsQuestion: false, Content: not StreamContent.None } when from.Role != NodeRole.Slim && !Returns(from, to)
+            => "subscribes anew",
         _ => null,
     };
+
+    /// <summary>A subscriber that left a lagging publisher during the load goes back to it some seconds later.</summary>
+    private bool Returns(NodeId subscriber, NodeId publisher) =>
+        publisher == _firstPublishers[subscriber] && publisher != _publishers[subscriber];
 }

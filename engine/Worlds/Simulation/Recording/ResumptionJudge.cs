@@ -85,7 +85,8 @@ internal sealed class ResumptionJudge
         foreach (SimulatedNode origin in _world.Nodes.Where(n => Recorder.Transactions.InFlightOf(n.Id) > 0 && Runs(n)))
         {
             SimulatedNode[] reached = [.. running.Where(v => Reaches(origin, v) && Reaches(v, origin))];
-            if (HasQuorum(reached) && !LacksFounder(reached) && !LacksLeaver(reached) && IsCleanlyConnected(reached, running))
+            bool canElect = HasQuorum(reached) && Recorder.Members.AgreeOnVoters([.. reached.Select(v => v.Id)]);
+            if (canElect && !LacksFounder(reached) && !LacksLeaver(reached) && IsCleanlyConnected(reached, running))
                 return (origin, reached);
         }
         return null;

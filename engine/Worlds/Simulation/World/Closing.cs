@@ -36,8 +36,10 @@ internal sealed class Closing(SimulatedWorld world) : IKernelEvent
     public bool AwaitsOperator => AwaitsFounders || AwaitsQuorum || world.Nodes.Any(IsTooOld);
 
     /// <summary>Whether the network cannot be founded until the operator starts a validator.</summary>
-    private bool AwaitsFounders => world.Experiment.Simulation.Founding && world.Recorder.Commits.Committed == LogIndex.Zero
-        && world.Experiment.FirstVoters.Any(voter => !world.Find(voter).IsUp && !_started.Contains(voter));
+    private bool AwaitsFounders => IsNew && world.Experiment.FirstVoters.Select(world.Find)
+        .Any(voter => !voter.IsUp && (!_started.Contains(voter.Id) || voter.Stores.IsDamaged));
+
+    private bool IsNew => world.Experiment.Simulation.Founding && world.Recorder.Commits.Committed == LogIndex.Zero;
 
     /// <summary>Whether so many validators are down that nothing can be committed until the operator starts them.</summary>
     private bool AwaitsQuorum => world.Recorder.Members is var members
@@ -94,12 +96,13 @@ internal sealed class Closing(SimulatedWorld world) : IKernelEvent
     }
 
     /// <summary>A node that refuses its folder gets an empty one. As the manual demands, that is done for one node at a time, and only
-    /// while the network commits.</summary>
+    /// while the network commits. A network that has never committed has nothing to lose.</summary>
     private bool StartStoppedNodes()
     {
         SimulatedNode[] stopped = [.. world.Nodes.Where(node => !node.IsUp && world.Faults.MayRun(node))];
         SimulatedNode[] untried = [.. stopped.Where(node => _started.Add(node.Id))];
-        if (untried.Length == 0 && world.Recorder.Leadership.CanCommit && Array.Find(stopped, n => n.Stores.IsDamaged) is { } refusing)
+        if (untried.Length == 0 && (world.Recorder.Leadership.CanCommit || IsNew)
+            && Array.Find(stopped, n => n.Stores.IsDamaged) is { } refusing)
         {
             refusing.Wipe();
             untried = [refusing];

@@ -1,0 +1,106 @@
+using Assets;
+using Aurigraph.Applications.Mixes;
+using Aurigraph.Experiment;
+using Aurigraph.Scenarios.Hosting;
+
+namespace Aurigraph.Scenarios.Tests;
+
+/// <summary>A mix states its records, and an application's are sampled. Both reach the model of the state store.</summary>
+public sealed class RecordMixTests
+{
+    private const string Changes = "{name: a, share: 100%, writes: 0, records: {changes: 1, size: 1KB}}";
+    private const string Creates = "{name: a, share: 100%, writes: 0, records: {creates: 1, size: 1KB}}";
+
+    [Fact]
+    public void A_kind_carries_its_values_and_survives_being_resolved()
+    {
+        ScenarioReading reading = Read("{name: a, share: 50%, records: {changes: 1, creates: 2, size: 1KB}}, {name: b, share: 50%}");
+
+        ExperimentDefinition experiment = reading.Experiment!;
+        Assert.Equal(new RecordUse(0, 1, 2, 16, 1_000), experiment.Workload.Mix!.Kinds[0].Records);
+        Assert.InRange(experiment.Workload.Mix.Kinds[0].Size.Bytes, 3_000, 3_200);
+        Assert.Equal(new RecordLoad(1_000, 1_016, 0, 0.5, 1, 1_016), RecordLoad.Of(experiment));
+        Assert.Null(experiment.OwnApplication());
+        ExperimentDefinition again = ScenarioReader.ReadText(reading.ResolvedYaml, "again.yaml").Experiment!;
+        Assert.Equal(experiment.Workload.Mix.Kinds, again.Workload.Mix!.Kinds);
+    }
+
+    [Theory]
+    [InlineData("{name: a, share: 100%, records: {size: 1KB}}", "seed=1", "[0].records", "from 1 to 128")]
+    [InlineData("{name: a, share: 100%, records: {reads: 100, changes: 29, size: 1B}}", "seed=1", "[0].records", "names 129 records")]
+    [InlineData("{name: a, share: 100%, records: {reads: 1}}", "seed=1", "[0].records", "size")]
+    [InlineData("{name: a, share: 100%, records: {reads: 9, size: 1MB}}", "seed=1", "", "fewer or smaller records")]
+    [InlineData("{name: a, share: 100%, size: 90B, records: {reads: 1, size: 1KB}}", "seed=1", "[0].size", "and 1 record has from 110B")]
+    [InlineData(Changes, "workload.records.existing=0", "[0].records", "raise `workload.records.existing`")]
+    [InlineData(Changes, "storage.engine=memory", "", "need a database")]
+    [InlineData(Changes, "live.protocolVersion=6", "", "protocol version 7")]
+    public void Wrong_records_are_named_with_their_remedy(string kinds, string setting, string path, string words)
+    {
+        ScenarioError error = Assert.Single(Read(kinds, setting).Errors);
+
+        Assert.StartsWith($"workload.mix{path}", error.Path, StringComparison.Ordinal);
+        Assert.Contains(words, error.Message, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void Mixes_that_would_give_other_results_are_other_applications()
+    {
+        string NameOf(string kinds) => Read(kinds).Experiment!.Application!.Name;
+
+        Assert.NotEqual(NameOf(Changes), NameOf(Changes.Replace("1KB", "2KB", StringComparison.Ordinal)));
+        Assert.Equal(NameOf(Changes), NameOf(Changes.Replace("writes: 0", "cpu: 5us", StringComparison.Ordinal)));
+    }
+
+    [Theory]
+    [InlineData("disk")]
+    [InlineData("memory")]
+    public void Records_get_the_stated_cache_wherever_the_accounts_are(string state)
+    {
+        ExperimentDefinition experiment = Read(Changes, $"storage.state={state}", "storage.cache=48MB").Experiment!;
+
+        Assert.Equal(48_000_000, experiment.Deployment.Containers[0].CacheIn(experiment.Storage).Bytes);
+    }
+
+    [Theory]
+    [InlineData("5K", 0, 0)]
+    [InlineData("400K", 0.8, 1)]
+    [InlineData("1000M", 2.8, 3.1)] // Filters and indexes have outgrown the cache too.
+    public void The_more_records_outgrow_the_cache_the_more_a_transaction_reads(string existing, double least, double most) =>
+        Assert.InRange(StoreOf(Changes, $"workload.records.existing={existing}").DiskReadsPerTransaction, least, most);
+
+    [Fact]
+    public void A_new_key_is_seldom_read_while_the_filters_fit_the_cache() =>
+        Assert.InRange(StoreOf(Creates, "workload.records.existing=400K").DiskReadsPerTransaction, 0.01, 0.05);
+
+    [Fact]
+    public void Added_records_cost_what_existing_ones_do()
+    {
+        StoreModel added = StoreOf(Changes, "workload.records={existing: 1K, added: 999K}");
+        StoreModel existing = StoreOf(Changes, "workload.records.existing=1M");
+
+        Assert.Equal((existing.DiskReadsPerTransaction, existing.MergedPerByte), (added.DiskReadsPerTransaction, added.MergedPerByte));
+    }
+
+    [Fact]
+    public void The_records_of_an_application_are_estimated_from_its_keys()
+    {
+        ExperimentDefinition experiment = HostedApplication.Of(new AssetRegistry())
+            .During(() => ScenarioReader.Read("quickstart", ["application=assets", "workload.records.existing=1M"])).Experiment!;
+
+        // The sample creates an asset in 7 of 20 calls, and three quarters of those have a new key.
+        RecordLoad load = RecordLoad.Of(experiment)!;
+        Assert.InRange(load.Creates, 0.24, 0.29);
+        Assert.Equal(1, load.Creates + load.Changes, precision: 6);
+        Assert.InRange(load.StoredBytes, 0.95e9, 1.1e9);
+        Assert.Contains("creates 0.2", experiment.RecordsCaveat(), StringComparison.Ordinal);
+    }
+
+    private static StoreModel StoreOf(string kinds, string records)
+    {
+        ExperimentDefinition experiment = Read(kinds, records, "storage={state: memory, cache: 32MB, writeBuffer: 8MB}").Experiment!;
+        return StoreModel.Of(experiment, experiment.Deployment.Containers[0]);
+    }
+
+    private static ScenarioReading Read(string kinds, params string[] settings) =>
+        ScenarioReader.Read("quickstart", [$"workload.mix=[{kinds}]", .. settings]);
+}
