@@ -18,7 +18,7 @@ public sealed partial class DrawnKeysTests
         ("It only takes cores or memory from a host, as drawn `slow` and `memory` faults do.",
             ["deployment.infrastructure", "workload.client.host"]),
         ("It only changes how long work takes or how much it holds. The speeds of cores and disks are drawn.",
-            ["costs", "workload.client.tls", "storage.readAhead"]),
+            ["costs", "workload.client.tls", "storage.readAhead", "workload.records.added"]),
         ("It only changes how long messages take. The default link and `link` faults are drawn.",
             ["deployment.containers[].region", "deployment.containers[].networkHost", "network.regions", "network.latencyMatrix",
                 "network.links", "deployment.hosts[].region"]),

@@ -106,6 +106,8 @@ internal static class CurveDrawing
         double x = frame.X(last.X), y = frame.Y(last.Y!.Value);
         if (x + SvgCanvas.TextWidth(name) + 8 < frame.Canvas.Width)
             frame.Canvas.Text("name halo", x + 6, y - 9, name);
+        else if (curve.Name == Ageing.CurveName)
+            frame.Canvas.Text("name halo end", x, y - 12, name);
         else
             frame.Canvas.Text("name halo end", x - 10, first.Y > last.Y ? y + 4 : y + 18, name);
     }
@@ -127,7 +129,8 @@ internal static class CurveDrawing
         {
             frame.Canvas.Path("line", curve.Points.Select(p => frame.Point(p.X, p.Y)));
         }
-        foreach (CurvePoint point in curve.Points.Where(IsDrawable))
+        // A mark says that a point was simulated.
+        foreach (CurvePoint point in curve.Points.TakeLast(curve.Name == Ageing.CurveName ? 1 : int.MaxValue).Where(IsDrawable))
             SeriesMark.Draw(frame.Canvas, marker, frame.X(point.X), frame.Y(point.Y!.Value), 4);
     }
 

@@ -165,9 +165,10 @@ internal static class CapacityTables
     {
         (ScenarioView Scenario, CapacityCurve Curve)[] curves =
             [.. view.Scenarios.SelectMany(s => s.Capacity.Curves.Where(c => c.Name == name).Select(c => (s, c)))];
-        string method = name == Ageing.CurveName ? "; simulated for a new ledger and at the horizon, and estimated between" : ", simulated";
-        return new($"curve-{name}", CapacityFindings.Curve(view, name),
-            $"{curves[0].Curve.OutputLabel} against {curves[0].Curve.InputLabel}{method}",
+        string drawn = name == Ageing.CurveName
+            ? "The highest load as the state grows. It was simulated for a new ledger and at the horizon; the ages between are estimates"
+            : $"{curves[0].Curve.OutputLabel} against {curves[0].Curve.InputLabel}, simulated";
+        return new($"curve-{name}", CapacityFindings.Curve(view, name), drawn,
             [new("Scenario", ColumnKind.Head), new(curves[0].Curve.InputLabel, ColumnKind.Number),
              new(curves[0].Curve.OutputLabel, ColumnKind.Strong)],
             [.. curves.SelectMany(c => c.Curve.Points.Select(p =>

@@ -50,8 +50,8 @@ public sealed class GrowingRecordsTests : IDisposable
     }
 
     [Theory]
-    [InlineData("321 GB", "365 days")]
-    [InlineData("8.78 GB", "10 days", "--horizon", "10d")]
+    [InlineData("320 GB", "365 days")]
+    [InlineData("8,779 MB", "10 days", "--horizon", "10d")]
     public async Task Plan_sizes_for_the_records_at_the_horizon(string records, string age, params string[] arguments)
     {
         CommandOutcome outcome = await _folder.RunAsync(["plan", "registry.yaml", "--target", "100/s", "--no-verify", .. arguments]);

@@ -25,14 +25,14 @@ public sealed class AssetRegistryTests : IDisposable
 
     [Theory]
     [InlineData("run assets.yaml")]
-    [InlineData("plan assets.yaml --target 1K/s --no-verify")]
-    public async Task A_projection_says_what_it_leaves_out(string command) => Assert.Contains(
-        "Projections count each record", (await RunAsync(new AssetRegistry(), command)).Exits(0).Output, StringComparison.Ordinal);
+    [InlineData("plan assets.yaml --target 1K/s --no-verify --horizon 1d")]
+    public async Task A_projection_says_how_it_estimates_the_records(string command) => Assert.Contains(
+        "Projections estimate the records", (await RunAsync(new AssetRegistry(), command)).Exits(0).Output, StringComparison.Ordinal);
 
     [Theory]
     [InlineData("storage.engine=memory", "needs a database")]
     [InlineData("live.protocolVersion=6", "needs protocol version 7")]
-    [InlineData("application=payments", "only an application with a `RecordBytesMax` above 0 has records")]
+    [InlineData("application=payments", "the load uses no records")]
     [InlineData("workload.records.existing=0", "There is no record to draw")]
     public async Task A_scenario_that_cannot_have_records_is_refused(string setting, string cause) => Assert.Contains(
         cause, (await RunAsync(new AssetRegistry(), $"run assets.yaml --set {setting}")).Exits(2).Error, StringComparison.Ordinal);

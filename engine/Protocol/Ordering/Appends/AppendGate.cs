@@ -122,6 +122,9 @@ internal sealed class AppendGate(
             if (count == append.Entries.Count)
             {
                 _parked.Dequeue();
+                // An outdated append passes without its bodies. Their requests would take up the window for good.
+                if (_parked.Count == 0)
+                    exchange.ForgetPulls();
                 Admit(append, now);
                 continue;
             }

@@ -67,6 +67,10 @@ internal sealed class BodyExchange(
         _pulls.Complete(held.Reference.Id, now);
         bodies.MarkDurable(held.Reference.Id);
         writes.OnStored(held, now);
+        // Each origin may send one body that exceeds its window. Together these would take the memory of the other nodes in the container.
+        bool isBeyondBudget = bodies.HeldBytes - held.Reference.Bytes > settings.BodyBudget.Bytes;
+        if (isBeyondBudget && held is { IsReleased: false, Deferral: Deferral.None } && held.Reference.Bytes > settings.Window.Bytes)
+            bodies.LeaveToDisk(held.Reference.Id, now);
     }
 
     /// <summary>Learns how late pushed bodies are, from one that something waited for.</summary>

@@ -48,7 +48,30 @@ internal sealed class BodyTable(IBodyMemory memory)
         BatchId id = body.Reference.Id;
         if (!pulled)
             MarkPushed(id);
-        return _held.ContainsKey(id) || _durable.Contains(id) ? null : Hold(body, pulled, now);
+        if (HasBody(id))
+            return null;
+        // Pushed bodies can fill the memory, and none of them is freed before the entry that waits for a pulled one is committed.
+        HeldBody? held = Hold(body, pulled, now);
+        while (held is null && pulled && TryLeaveOneToDisk(now))
+            held = Hold(body, pulled, now);
+        return held;
+    }
+
+    /// <summary>Frees the memory of a durable body. It is then like one that a start has found on disk.</summary>
+    public void LeaveToDisk(BatchId id, VirtualTime now)
+    {
+        Release(id);
+        Recovered(id, now);
+    }
+
+    /// <summary>The same for the newest durable body; false if there is none.</summary>
+    private bool TryLeaveOneToDisk(VirtualTime now)
+    {
+        if (_arrivals.LastOrDefault(held => held is { IsReleased: false, Deferral: Deferral.None } && IsDurable(held.Reference.Id))
+            is not { Reference.Id: var id })
+            return false;
+        LeaveToDisk(id, now);
+        return true;
     }
 
     private HeldBody? Hold(BatchBody body, bool pulled, VirtualTime now)
