@@ -54,7 +54,7 @@ internal static class FuzzMutants
         OfNode("two calls change a record at the same time",
             new Edit("Calls/ConflictGraph.cs", "transaction.Writes, transaction.WriteKeys)", "transaction.Writes, [])")),
         OfNode("a snapshot leaves the ledger its old records",
-            new Edit("Ledger/LedgerApplier.cs", "_records = OpenRecords(restore.State);", "")),
+            new Edit("Ledger/LedgerApplier.Snapshots.cs", "_records = OpenRecords(restore.State);", "")),
         OfNode("a deposed leader silences the voters that are ahead of it",
             new Edit("Agreement/HistoryRules.cs", "MayHaveQuorum() ? LeaderCommit", "MayHaveQuorum() || IsValidator ? LeaderCommit")),
         OfNode("the founders forget at a restart that their network is new",

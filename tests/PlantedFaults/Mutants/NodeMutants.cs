@@ -81,11 +81,11 @@ internal static class NodeMutants
                 "                OnFinal(told.First.Sequence, default);\n                break;\n" +
                 "            case Received { Message: LeaderAnnouncement announcement } received:"),
         Of("marks are left out of a snapshot",
-            new Edit("Ledger/LedgerApplier.cs",
+            new Edit("Ledger/LedgerApplier.Snapshots.cs",
                 "LedgerState state = _book.State();\n            if (_balances is null)",
                 "LedgerState state = _book.State() with { Marks = [] };\n            if (_balances is null)"),
             new Edit("Ledger/LedgerBook.cs", IsGap, "if (false)")),
-        Of("a snapshot is sent with a state that lacks its last entry", "Ledger/LedgerApplier.cs",
+        Of("a snapshot is sent with a state that lacks its last entry", "Ledger/LedgerApplier.Snapshots.cs",
             "LedgerState state = _book.State();\n            if (_balances is null)",
             "LedgerState state = _book.State() with { Applied = _book.Applied.Next };\n            if (_balances is null)"),
         OfOrdering("a log is compacted beyond the durable state",

@@ -37,7 +37,7 @@ public sealed class RecordRunTests
     [Fact]
     public void The_stand_ins_of_a_mix_give_the_same_records_on_several_threads()
     {
-        RunResult result = Mix("simulation: { detail: full, closing: true }\nnode: { applyParallelism: 4 }", existing: "3", "1MB");
+        RunResult result = Mix("simulation: { detail: full }\nnode: { applyParallelism: 4 }", existing: "3", "1MB");
 
         Assert.Contains("ledger", result.Safety.Checked);
         Assert.All(result.Outcomes.Where(counts => counts.Kind == "trade"), counts => Assert.Equal(0, counts.Invalid));
