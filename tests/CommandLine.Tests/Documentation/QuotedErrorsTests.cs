@@ -73,6 +73,16 @@ public sealed class QuotedErrorsTests
            select Invariant($"{Line(error.Metric, "", RowsOf("mixes"))} {error.Within(ErrorOf(error.Metric, Rows))!.Inside} |"),
     ]);
 
+    [Fact]
+    public void The_manual_has_the_errors_of_records() => new ReferencePage("docs/trust/accuracy.md").HasPart("records",
+    [
+        "| figure | designs | mean error | bias | worst error |",
+        "| --- | ---: | ---: | ---: | ---: |",
+        .. from error in MetricError.Of(RowsOf("records"))
+           select Invariant($"| {error.Metric.Words} | {error.Errors.Count} | {Percent(error.MeanAbsolute)} | {Signed(error.Bias)} | ")
+               + $"{Signed(error.Worst)} |",
+    ]);
+
     private static IReadOnlyList<PredictedRow> RowsOf(string set) =>
         new LedgerFolder(RepositoryFolder.PathOf($"scenarios/validation/{set}")).Rows();
 

@@ -1,0 +1,30 @@
+schema: aurigraph.sim/1
+name: design-08
+seed: 8
+warmup: 20s
+duration: 25s
+drain: 0s
+deployment:
+  hosts: []
+  containers:
+    - { role: validator, count: 1, nodes: 1, cores: 2, memory: 1GB }
+    - { role: business, count: 1, nodes: 1, cores: 2, memory: 1GB }
+network: { nic: 25Gbps, default: { latency: 10us }, local: { latency: 10us, bandwidth: 25Gbps } }
+consensus: { electionTimeout: 2s, heartbeat: 200ms, dissemination: leader }
+batching: { maxDelay: 46ms, maxTransactions: 200 }
+storage: { state: memory, cache: 16MB, writeBuffer: 8MB }
+crypto: { scheme: none }
+costs: { base: costs.yaml, diskBandwidth: 6.53MB/s, diskReadIops: 1599/s }
+runtime: { start: cold }
+workload:
+  client: { protocol: driver }
+  transactionSize: 128B
+  accounts: { count: 30000 }
+  stages: [ { rate: 7920/s, for: rest } ]
+  records: { existing: 13698 }
+  mix:
+    - { name: reads, share: 95%, writes: 0, records: { reads: 1, size: 1000B } }
+    - { name: changes, share: 5%, writes: 0, records: { changes: 1, size: 1000B } }
+node: { applyParallelism: 1 }
+live: { emulateHardware: true }
+mempool: { maxTransactions: 1K }
