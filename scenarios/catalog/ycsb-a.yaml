@@ -1,5 +1,5 @@
-# Workload A of the Yahoo! Cloud Serving Benchmark: heavy updates. Source: Cooper et al., Benchmarking cloud serving systems with YCSB,
-# SoCC 2010. A record has ten fields of 100 bytes, an update sends one field, and records are chosen by a Zipf distribution.
+# Workload A of the Yahoo! Cloud Serving Benchmark: heavy updates. Source: workloads/workloada and the defaults of YCSB's core workload.
+# A record has ten fields of 100 bytes, an update sends one field, and records are chosen by a Zipf distribution.
 # Here, a read is a transaction that the validators order. The network, the rate and the number of records are our own choices.
 schema: aurigraph.sim/1
 name: ycsb-a
