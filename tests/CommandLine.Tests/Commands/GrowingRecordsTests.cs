@@ -50,7 +50,7 @@ public sealed class GrowingRecordsTests : IDisposable
     }
 
     [Theory]
-    [InlineData("320 GB", "365 days")]
+    [InlineData("320.4 GB", "365 days")]
     [InlineData("8,779 MB", "10 days", "--horizon", "10d")]
     public async Task Plan_sizes_for_the_records_at_the_horizon(string records, string age, params string[] arguments)
     {
