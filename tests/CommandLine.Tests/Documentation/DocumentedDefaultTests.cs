@@ -53,8 +53,8 @@ public sealed class DocumentedDefaultTests : IDisposable
         ["costs.verifySignature: from `base`"] = $"{{ ed25519: {ReferenceCost("ed25519")} }}",
         ["costs.application.factor: from `base`, else 1"] = "1",
         ["costs.application.kinds[].declined: 0%"] = "0%",
-        ["workload.records: 1,000 records, if the application has any"] = "{ existing: 1000 }",
-        ["workload.mix[].size: `workload.transactionSize`"] = "300B",
+        ["workload.records: 1,000 records, if the load uses any"] = "{ existing: 1000 }",
+        ["workload.mix[].size: `workload.transactionSize`, or enough to carry the values that it writes"] = "300B",
         ["execution: the program's version executes every call"] = "{ earlierVersions: [], skippedCalls: [] }",
         ["COST.uncertainty: none"] = "0%",
         ["observers: validators serve them directly"] = "{ dissemination: direct }",
@@ -133,6 +133,8 @@ public sealed class DocumentedDefaultTests : IDisposable
     private static string? Empty(string key) => Rows[key] switch
     {
         [_, _, "defaults of its keys", _] => "{}",
+        // This group has a required key, so it cannot be empty.
+        ["workload.mix[].records", ..] => null,
         [_, "group", "none", _] when key.Contains("[]", StringComparison.Ordinal) => "{}",
         [_, var type, "none", _] when type.StartsWith("list", StringComparison.Ordinal) && char.IsLower(key[0]) => "[]",
         _ => null,

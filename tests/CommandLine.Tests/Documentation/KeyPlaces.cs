@@ -62,6 +62,8 @@ internal static class KeyPlaces
         ("simulation.founding", null, FullDetail),
         ("simulation.irregular", null, FullDetail),
         ("simulation.segmentSize", null, FullDetail),
+        ("workload.mix[].records.creates", null, ["workload.mix=[ { name: a, share: 100%, records: { reads: 1, size: 1KB } } ]"]),
+        ("workload.mix[].records.", null, ["workload.mix=[ { name: a, share: 100%, records: { creates: 1, size: 1KB } } ]"]),
         ("workload.mix[].", null, ["workload.mix=[ { name: a, share: 100% } ]", "workload.transactionSize=300B"]),
         ("workload.records", null, ["application=trial-records"]),
         ("workload.retry.", null, ["workload.retry={ after: 10ms, max: 2 }", Fault("pause: business-1")]),
