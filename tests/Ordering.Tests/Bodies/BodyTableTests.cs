@@ -48,6 +48,25 @@ public sealed class BodyTableTests
     }
 
     [Fact]
+    public void Only_a_pulled_body_pushes_others_out_of_a_full_memory_and_only_durable_ones()
+    {
+        (BatchReference durable, BatchReference unwritten) = (Given.Reference(Given.B1, 1), Given.Reference(Given.B1, 2));
+        Take(durable);
+        Take(unwritten);
+        _table.MarkDurable(durable.Id);
+        _memory.IsFull = true;
+
+        Take(Given.Reference(Given.B1, 3));
+        Assert.NotNull(_table.Find(durable.Id));
+        _table.Take(Given.Body(Given.Reference(Given.B2, 1)), pulled: true, _now);
+
+        Assert.Null(_table.Find(durable.Id));
+        Assert.True(_table.HasBody(durable.Id));
+        Assert.NotNull(_table.Find(unwritten.Id));
+        Assert.Equal(1000, _memory.Held);
+    }
+
+    [Fact]
     public void An_origin_that_pushed_a_later_body_has_skipped_the_earlier_ones()
     {
         Take(Given.Reference(Given.B1, 3));
