@@ -165,14 +165,17 @@ internal static class CapacityTables
     {
         (ScenarioView Scenario, CapacityCurve Curve)[] curves =
             [.. view.Scenarios.SelectMany(s => s.Capacity.Curves.Where(c => c.Name == name).Select(c => (s, c)))];
-        string drawn = name == Ageing.CurveName
+        bool isAge = name == Ageing.CurveName;
+        string drawn = isAge
             ? "The highest load as the state grows. It was simulated for a new ledger and at the horizon; the ages between are estimates"
             : $"{curves[0].Curve.OutputLabel} against {curves[0].Curve.InputLabel}, simulated";
+        // Ages run from seconds to years, so no single unit fits them all.
+        string Input(double x) => isAge ? NumberFormat.Span(TimeSpan.FromDays(x).TotalSeconds) : NumberFormat.Short(x);
         return new($"curve-{name}", CapacityFindings.Curve(view, name), drawn,
-            [new("Scenario", ColumnKind.Head), new(curves[0].Curve.InputLabel, ColumnKind.Number),
+            [new("Scenario", ColumnKind.Head), new(isAge ? "age of the ledger" : curves[0].Curve.InputLabel, ColumnKind.Number),
              new(curves[0].Curve.OutputLabel, ColumnKind.Strong)],
             [.. curves.SelectMany(c => c.Curve.Points.Select(p =>
-                new[] { c.Scenario.Label, NumberFormat.Short(p.X), p.Y is { } y ? NumberFormat.Short(y) : "nothing" })).Take(4 * RowsMax)]);
+                new[] { c.Scenario.Label, Input(p.X), p.Y is { } y ? NumberFormat.Short(y) : "nothing" })).Take(4 * RowsMax)]);
     }
 
     /// <summary>The verdict as text.</summary>

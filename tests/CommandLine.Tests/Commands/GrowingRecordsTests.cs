@@ -47,6 +47,7 @@ public sealed class GrowingRecordsTests : IDisposable
         Assert.InRange((double)horizon["holdsForSeconds"]!, 600, 3 * 3_600);
         string page = await File.ReadAllTextAsync(_folder["study/report.html"]);
         Assert.Contains("no longer sustains 100 TPS after", page, StringComparison.Ordinal);
+        Assert.Contains("| registry | 365 days |", await File.ReadAllTextAsync(_folder["study/report.md"]), StringComparison.Ordinal);
     }
 
     [Theory]
