@@ -7,8 +7,9 @@ using Aurigraph.Experiment;
 namespace Aurigraph.Scenarios.Hosting;
 
 /// <summary>Estimates what each kind of an application does with records, without executing a call: reading a scenario must not depend
-/// on code that may hang. A written key is a new record unless the set-up or an earlier call has it. A value is as large as those of the
-/// set-up, or as the call's data if that is more. Deletions do not show, so the growth can be too high.</summary>
+/// on code that may hang. A key counts as a new record the first time that it is written, unless the set-up created it. A value is
+/// assumed to have the size of the set-up's values, or of the call's data if that is larger. Deletions are not seen, so growth can be
+/// overestimated.</summary>
 internal sealed class SampledRecords : IStateWriter
 {
     private readonly List<SampledCall> _calls = [];

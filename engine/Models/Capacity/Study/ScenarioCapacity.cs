@@ -87,8 +87,8 @@ public sealed record ScenarioCapacity
     /// <summary>Every simulation of the search, by rising rate.</summary>
     public required IReadOnlyList<Probe> Probes { get; init; }
 
-    /// <summary>Further curves besides finality against load: the one against the age if the state grows, and those of a thorough
-    /// study.</summary>
+    /// <summary>Curves other than finality against load. A growing state adds the highest load against the ledger's age, and a
+    /// thorough study adds more.</summary>
     public required IReadOnlyList<CapacityCurve> Curves { get; init; }
 
     /// <summary>The capacity over draws of all uncertain inputs; null when no input is uncertain or draws were not requested.</summary>

@@ -7,8 +7,8 @@ namespace Aurigraph.Live.Nodes;
 
 /// <summary>Records in the journals at regular intervals what the nodes of a process have used so far. Thread-safe.
 /// <para>The system measures CPU time and memory per process, and the shares of the nodes add up to that. CPU time is divided in
-/// proportion to that of their loops. Of the memory, each node has what its accounts hold, and an equal share of the rest. What
-/// RocksDB writes in the background is divided equally too.</para></summary>
+/// proportion to that of their loops. Each node is charged the memory that it has reserved, and an equal share of the rest. The
+/// background writes of RocksDB are divided equally too.</para></summary>
 internal sealed class UsageSampler : IDisposable
 {
     private static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(200);
