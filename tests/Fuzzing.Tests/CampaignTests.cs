@@ -35,6 +35,7 @@ public sealed class CampaignTests
     [InlineData("large-batch-after-empty-entry")] // The batch is larger than the window of the stream.
     [InlineData("large-batches-between-operations")]
     [InlineData("entry-applied-before-restoring")] // A snapshot has arrived, and is not restored yet.
+    [InlineData("refused-call-before-resent-transfers")] // A stopped slim node keeps the network at a version without calls.
     [Trait("Category", "slow")]
     [Trait("Suite", "promises")]
     public void Rare_schedules_break_no_property(string name)

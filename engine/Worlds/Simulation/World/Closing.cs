@@ -33,7 +33,7 @@ internal sealed class Closing(SimulatedWorld world) : IKernelEvent
     public IEnumerable<string> Backlog => _open.Where(queue => queue.Count > 0).Select(queue => queue.Peek().Lack ?? "a client is busy");
 
     /// <summary>Whether the world cannot settle until the operator takes the next step.</summary>
-    public bool AwaitsOperator => AwaitsFounders || AwaitsQuorum || world.Nodes.Any(IsTooOld);
+    public bool AwaitsOperator => AwaitsFounders || AwaitsQuorum || AwaitsVersion || world.Nodes.Any(IsTooOld);
 
     /// <summary>Whether the network cannot be founded until the operator starts a validator.</summary>
     private bool AwaitsFounders => IsNew && world.Experiment.FirstVoters.Select(world.Find)
@@ -44,7 +44,11 @@ internal sealed class Closing(SimulatedWorld world) : IKernelEvent
     /// <summary>Whether so many validators are down that nothing can be committed until the operator starts them.</summary>
     private bool AwaitsQuorum => world.Recorder.Members is var members
         && members.Counted.Count(voter => world.Find(voter).IsUp) < members.Quorum
-        && members.Counted.Select(world.Find).Any(node => !node.IsUp && world.Faults.MayRun(node) && !_started.Contains(node.Id));
+        && members.Counted.Select(world.Find).Any(CanBeStarted);
+
+    /// <summary>Whether the calls of the load are refused, and a stopped node may be what keeps the network at its old version. Clients
+    /// that send a refused call again, with the transfers behind it, never let such a network come to rest.</summary>
+    private bool AwaitsVersion => world.Full is { TakesLoad: false } && world.Nodes.Any(CanBeStarted);
 
     /// <summary>Takes the next step in a world that has settled. Returns false if none is left.</summary>
     public bool TakeStep()
@@ -77,6 +81,8 @@ internal sealed class Closing(SimulatedWorld world) : IKernelEvent
         if (Backlog.Any())
             world.Kernel.PostAfter(Interval * world.Experiment.Live.Slowdown, this);
     }
+
+    private bool CanBeStarted(SimulatedNode node) => !node.IsUp && world.Faults.MayRun(node) && !_started.Contains(node.Id);
 
     /// <summary>Whether a node's release keeps the calls of the load out, or a new network has moved on without waiting for it.</summary>
     private bool IsTooOld(SimulatedNode node) => node.IsUp && world.Full is { } full
