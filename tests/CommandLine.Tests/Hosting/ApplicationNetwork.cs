@@ -7,6 +7,7 @@ using Aurigraph.Applications.Mixes;
 using Aurigraph.CommandLine.Tests.Live;
 using Aurigraph.CommandLine.Tests.Running;
 using Aurigraph.Experiment;
+using Aurigraph.Live.Network;
 using Aurigraph.Node.Transactions;
 using Aurigraph.Scenarios.Hosting;
 using Aurigraph.Units;
@@ -42,25 +43,24 @@ internal sealed class ApplicationNetwork(int validators, params string[] setting
 
     public void Start(IApplication application, params NodeId[] nodes)
     {
-        string file = $"network-{++_files}.yaml", scenario = $$"""
-            schema: aurigraph.sim/1
-            name: hosted
-            application: {{application.Name}}
-            execution: {{Execution}}
-            deployment:
-              containers:
-                - { role: validator, count: {{validators}}, cores: 2, memory: 1GB }
-                - { role: business, cores: 2, memory: 1GB }
-            consensus: { electionTimeout: 2s, heartbeat: 200ms }
-            batching: { maxDelay: 10ms }
-            crypto: { scheme: none }
-            storage: { {{Storage}}, cache: 8MB, writeBuffer: 4MB }
-            workload: { accounts: { count: {{Accounts}} }, stages: [ { rate: 1K/s, for: rest } ] }
-            """;
-        foreach (Container container in HostedApplication.Of(application).During(() => Operated.Write(file, scenario, settings)))
-            _containers[container.Nodes[0]] = container;
+        string file = Write(application, name => Operated.Write(name, $"{ScenarioOf(application)}\nexecution: {Execution}", settings));
         foreach (NodeId node in nodes)
             Processes[node] = Operated.Start(_containers[node], file, ApplicationProgram.Path, ApplicationProgram.ArgumentFor(application));
+    }
+
+    /// <summary>Starts all nodes with the first <see cref="Tally"/> on the previous release. If that is not built, this build stands in
+    /// for it at the protocol version before records.</summary>
+    public void StartPreviousRelease()
+    {
+        string file = Write(Tally.First, name => Operated.WriteForAnyRelease(name, ScenarioOf(Tally.First)));
+        string[] standIn = [ApplicationProgram.ArgumentFor(Tally.First), "--set", $"live.protocolVersion={ProtocolVersions.WithCalls}"];
+        string[] options = [.. settings.SelectMany(setting => new[] { "--set", setting })];
+        foreach (NodeId node in All)
+        {
+            Processes[node] = ApplicationProgram.OfPreviousRelease is { } program
+                ? Operated.Start(_containers[node], file, program, options)
+                : Operated.Start(_containers[node], file, ApplicationProgram.Path, [.. standIn, .. options]);
+        }
     }
 
     public Task StopAsync(params NodeId[] nodes) => Operated.StopAsync([.. nodes.Select(node => _containers[node])]);
@@ -84,10 +84,11 @@ internal sealed class ApplicationNetwork(int validators, params string[] setting
     }
 
     /// <summary>Sends a call until the node takes or refuses it. Returns the path of its status; null if it is malformed.</summary>
-    public async Task<string?> SendAsync(int kind, int[] writes, int[] reads, byte[] data)
+    public async Task<string?> SendAsync(int kind, int[] writes, int[] reads, byte[] data, params string[] keys)
     {
-        byte[] raw = new byte[CallLimits.SizeOf(writes.Length + reads.Length, data.Length)];
-        Call.Write(raw, new Transaction { Kind = kind, Writes = writes, Reads = reads, Data = data }, (ulong)Interlocked.Increment(ref _nonce));
+        var call = new Transaction { Kind = kind, Writes = writes, Reads = reads, Data = data, WriteKeys = keys };
+        byte[] raw = new byte[CallLimits.SizeOf(call)];
+        Call.Write(raw, call, (ulong)Interlocked.Increment(ref _nonce));
         string? status = null;
         await Operated.UntilAsync(
             async () =>
@@ -149,4 +150,28 @@ internal sealed class ApplicationNetwork(int validators, params string[] setting
         _client.Dispose();
         return Operated.DisposeAsync();
     }
+
+    /// <summary>Writes a new scenario file while an application is hosted, and returns its name.</summary>
+    private string Write(IApplication application, Func<string, IReadOnlyList<Container>> write)
+    {
+        string file = $"network-{++_files}.yaml";
+        foreach (Container container in HostedApplication.Of(application).During(() => write(file)))
+            _containers[container.Nodes[0]] = container;
+        return file;
+    }
+
+    private string ScenarioOf(IApplication application) => $$"""
+        schema: aurigraph.sim/1
+        name: hosted
+        application: {{application.Name}}
+        deployment:
+          containers:
+            - { role: validator, count: {{validators}}, cores: 2, memory: 1GB }
+            - { role: business, cores: 2, memory: 1GB }
+        consensus: { electionTimeout: 2s, heartbeat: 200ms }
+        batching: { maxDelay: 10ms }
+        crypto: { scheme: none }
+        storage: { {{Storage}}, cache: 8MB, writeBuffer: 4MB }
+        workload: { accounts: { count: {{Accounts}} }, stages: [ { rate: 1K/s, for: rest } ] }
+        """;
 }

@@ -29,6 +29,15 @@ public sealed class ApplicationUpgradeTests
     }
 
     [Fact]
+    [Trait("Suite", "promises")]
+    public Task A_network_of_the_previous_release_is_upgraded_and_then_keeps_records() => AddRecordsAsync("state: disk");
+
+    [Theory]
+    [InlineData("state: memory")]
+    [InlineData("state: memory, nonces: ordered, checkpointInterval: 100ms")]
+    public Task Records_can_be_added_to_accounts_in_memory_too(string storage) => AddRecordsAsync(storage);
+
+    [Fact]
     public async Task Rules_that_would_change_an_executed_entry_are_refused_and_the_folder_still_works()
     {
         await using var network = new ApplicationNetwork(1);
@@ -99,6 +108,44 @@ public sealed class ApplicationUpgradeTests
         await network.KillAsync(network.All);
         network.Execution = "{}";
         Says(await network.RefusalAsync(Tally.First, V3), "version 2 of `tally`, but the scenario runs the older version 1 of `tally`");
+    }
+
+    /// <summary>The network first gets this release, and then a version with records. One validator misses both, and the business node
+    /// loses its folder.</summary>
+    private static async Task AddRecordsAsync(string storage)
+    {
+        const string Key = "strokes";
+        NodeId[] present = [V1, V2, Business];
+        await using var network = new ApplicationNetwork(3, "consensus.retainedEntries=2") { Storage = storage };
+        network.StartPreviousRelease();
+        await CountAsync(network, 5, network.All);
+        await network.KillAsync(network.All);
+        network.Start(Tally.First, present);
+        await CountAsync(network, 2, present);
+        network.Execution = UpgradeAfter(await network.UntilEqualAsync(present));
+        await network.KillAsync(present);
+
+        network.Start(new KeyedTally(), network.All);
+        await StrokeAsync(10);
+        await network.KillAsync(V1, Business);
+        Directory.Delete(network.Operated[$"data/{Business}"], recursive: true);
+        network.Start(new KeyedTally(), V1, Business);
+        await StrokeAsync(1);
+
+        await network.UntilEqualAsync(network.All);
+        Assert.Equal(7 + (11 * KeyedTally.Step), await network.GainAsync());
+        foreach (NodeId node in network.All)
+        {
+            Assert.Equal(new string('|', 11), (string?)(await network.Operated.GetAsync(node, $"/api/v11/records?key={Key}"))!["text"]);
+            Assert.False((bool)(await network.Operated.GetAsync(node, $"/api/v11/records?key={KeyedTally.SetUpKey}"))!["exists"]!);
+        }
+
+        async Task StrokeAsync(int calls)
+        {
+            await network.UntilReadyAsync(network.All);
+            for (int i = 0; i < calls; i++)
+                Assert.Equal("applied", await network.OutcomeAsync((await network.SendAsync(Tally.Count, [0], [], [], Key))!));
+        }
     }
 
     private static async Task CountAsync(ApplicationNetwork network, int calls, NodeId[] running)
