@@ -22,6 +22,9 @@ internal sealed class TrafficAudit(SimulatedWorld world, Action<string?> note)
     private readonly NodeMap<NodeId> _firstPublishers = new();
     private readonly NodeMap<NodeId> _publishers = new();
 
+    // How long all containers together had been throttled when the last transactions began; null before that.
+    private long? _throttledNsBefore;
+
     /// <summary>The children that take the stream from a validator, although they should have gone back to their parents. A node that
     /// has got a damaged body rightly stays away.</summary>
     public IEnumerable<string> Backlog => world.Experiment.Simulation.DamagedBodies > 0 ? []
@@ -33,7 +36,7 @@ internal sealed class TrafficAudit(SimulatedWorld world, Action<string?> note)
     /// <summary>A node has sent a message.</summary>
     public void OnSent(NodeId from, NodeId to, NetworkMessage message)
     {
-        if (RepairBy(from, to, message) is { } repair && world is { Full.IsCalm: true, Closing.HasSent: true })
+        if (world is { Full.IsCalm: true, Closing.HasSent: true } && !WasThrottled() && RepairBy(from, to, message) is { } repair)
             note($"{CalmAudit.Property}: {from} {repair}, although nothing has gone wrong");
         if (message is Proposal { References: [.., var last] })
             _proposed.At(last.Id.Origin) = last.Id;
@@ -41,6 +44,14 @@ internal sealed class TrafficAudit(SimulatedWorld world, Action<string?> note)
             _refused.At(to) = rejected.First;
         else if (message is StreamSubscribe { IsQuestion: false, Content: not StreamContent.None })
             (_firstPublishers.At(from), _publishers.At(from)) = (_publishers[from].IsNone ? to : _firstPublishers[from], to);
+    }
+
+    /// <summary>Whether a container has used up its CPU quota during the last transactions. It then stands still as in a pause, so
+    /// short timeouts rightly expire.</summary>
+    private bool WasThrottled()
+    {
+        long throttledNs = world.Containers.Sum(container => container.Cores.ThrottledTime.Nanoseconds);
+        return throttledNs > (_throttledNsBefore ??= throttledNs);
     }
 
     /// <summary>A relay may keep too little for its children, and a leader may drop a body before a slow follower has it. So those
