@@ -13,6 +13,7 @@
 //       our consensus and that of DotNext, three processes each on the disk of FOLDER; about ten minutes
 //   etcd PROGRAM FOLDER [--seconds S] [--idle S] [--sides NAME,...] [--etcd PATH] ...
 //       CPU time and finality of three live nodes beside three members of etcd; two minutes
+//       With --puts N, both sides instead commit as many puts of 1 KB as they can, N in each entry; three minutes
 //   roles FOLDER [COSTS]
 //       each role of `million` alone at its full rate, and the CPU time of its threads beside the simulation; 7 GB, two minutes
 //   stores FOLDER [NAME...]
@@ -44,7 +45,7 @@
 //   wipes PROGRAM FOLDER [--losses N] [--each N] [--spacing S] [--seed S] [--live] [--shared]
 //       wipes the disk of a validator and crashes another one at random times
 //       With --shared, these three put several nodes into a process, and hit both single nodes and whole containers.
-//   power PROGRAM FOLDER [--rounds N] [--first N] [--seed S] [--port P] [--keep]
+//   power PROGRAM FOLDER [--rounds N] [--first N] [--seed S] [--port P] [--keep] [--records]
 //       cuts the power of nodes on disk images at random calls, also after kills and failed writes; needs root; some seconds per round
 using System.Globalization;
 using Aurigraph.Benchmarks.Crashes;

@@ -23,6 +23,11 @@ internal sealed record NetworkPlan(int Validators, string State, string Transact
 
     private static readonly string[] Sizes = ["1KB", "6KB", "40KB", "1MB"];
 
+    private static readonly int[] RecordSizes = [1_000, 6_000, 40_000, 200_000];
+
+    /// <summary>The size of the two records that each transaction writes, in bytes; null for plain transfers.</summary>
+    public int? RecordBytes { get; init; }
+
     /// <summary>The nodes, in the order of their ports.</summary>
     public IReadOnlyList<string> Nodes =>
         [.. Enumerable.Range(1, Validators).Select(n => string.Create(CultureInfo.InvariantCulture, $"validator-{n}")), Business, Slim];
@@ -30,9 +35,12 @@ internal sealed record NetworkPlan(int Validators, string State, string Transact
     /// <summary>Whether checkpoints are files of their own.</summary>
     public bool HasWholeCheckpoints => State == WholeCheckpoints;
 
+    private string Load => RecordBytes is null ? $"transactionSize: {TransactionSize}" : string.Create(CultureInfo.InvariantCulture,
+        $"records: {{ existing: 20 }}, mix: [ {{ name: pay, share: 100%, records: {{ changes: 1, creates: 1, size: {RecordBytes}B }} }} ]");
+
     /// <summary>Draws the settings of a network. Eight in a row have all kinds of state, and each size with and without deletions.
     /// </summary>
-    public static NetworkPlan Draw(ulong seed, int network)
+    public static NetworkPlan Draw(ulong seed, int network, bool hasRecords)
     {
         SeededGenerator generator = new SeededGenerator(seed).Derive("network", network);
         ulong turn = seed + (ulong)network;
@@ -40,7 +48,10 @@ internal sealed record NetworkPlan(int Validators, string State, string Transact
             Validators: generator.NextInt64(3) == 0 ? 1 : 3,
             States[turn % (ulong)States.Length],
             Sizes[turn % (ulong)Sizes.Length],
-            Deletes: turn / (ulong)Sizes.Length % 2 == 1);
+            Deletes: turn / (ulong)Sizes.Length % 2 == 1)
+        {
+            RecordBytes = hasRecords ? RecordSizes[turn % (ulong)RecordSizes.Length] : null,
+        };
     }
 
     /// <summary>The scenario as YAML.</summary>
@@ -56,12 +67,17 @@ internal sealed record NetworkPlan(int Validators, string State, string Transact
         batching: { maxDelay: 2ms }
         storage: { {{State}}, cache: 8MB, writeBuffer: 4MB{{(Deletes ? ", retention: 2s" : "")}} }
         crypto: { scheme: none }
-        workload: { transactionSize: {{TransactionSize}}, accounts: { count: 1000 }, stages: [ { rate: 10/s, for: rest } ] }
+        workload: { {{Load}}, accounts: { count: 1000 }, stages: [ { rate: 10/s, for: rest } ] }
         live: { basePort: {{firstPort}} }
 
         """);
 
     /// <inheritdoc/>
-    public override string ToString() => string.Create(CultureInfo.InvariantCulture,
-        $"validators: {Validators}, {State}, transactions of {TransactionSize}, {(Deletes ? "short" : "long")} log and archive");
+    public override string ToString()
+    {
+        string load = RecordBytes is null ? $"transactions of {TransactionSize}"
+            : string.Create(CultureInfo.InvariantCulture, $"records of {RecordBytes}B");
+        return string.Create(CultureInfo.InvariantCulture,
+            $"validators: {Validators}, {State}, {load}, {(Deletes ? "short" : "long")} log and archive");
+    }
 }

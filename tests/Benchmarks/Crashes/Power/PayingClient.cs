@@ -1,3 +1,4 @@
+using System.Collections.ObjectModel;
 using System.Globalization;
 using System.Net.Http;
 using System.Text;
@@ -13,7 +14,8 @@ namespace Aurigraph.Benchmarks.Crashes.Power;
 /// <param name="nodes">The nodes, in the order of their ports.</param>
 /// <param name="firstPort">The first port of the first node.</param>
 /// <param name="generator">Draws the transfers.</param>
-internal sealed class PayingClient(IReadOnlyList<string> nodes, int firstPort, SeededGenerator generator) : IDisposable
+/// <param name="records">The records that its transfers also write; null for plain transfers.</param>
+internal sealed class PayingClient(IReadOnlyList<string> nodes, int firstPort, SeededGenerator generator, RecordBook? records) : IDisposable
 {
     private const long InitialBalance = 1_000_000;
 
@@ -48,7 +50,7 @@ internal sealed class PayingClient(IReadOnlyList<string> nodes, int firstPort, S
     {
         foreach (Transfer transfer in _open.ToList())
         {
-            transfer.Id ??= (string?)Ask(NetworkPlan.Business, "/api/v11/transactions", transfer.ToJson())?["id"];
+            transfer.Id ??= (string?)Ask(NetworkPlan.Business, "/api/v11/transactions", BodyOf(transfer))?["id"];
             JsonNode? known = transfer.Id is null ? null : Ask(NetworkPlan.Business, $"/api/v11/transactions/{transfer.Id}");
             string? status = (string?)known?["status"];
             if (status == "FINALIZED")
@@ -70,17 +72,40 @@ internal sealed class PayingClient(IReadOnlyList<string> nodes, int firstPort, S
                 if (balance != expected)
                     return string.Create(CultureInfo.InvariantCulture, $"{node} gives account {account} '{balance}' instead of {expected}");
             }
+            if (WrongRecordOf(node) is { } wrong)
+                return wrong;
         }
-        string?[] hashes = [.. nodes.Select(node => (string?)Ask(node, "/api/v11/state/hash")?["stateHash"])];
-        return hashes[0] is not null && Array.TrueForAll(hashes, hash => hash == hashes[0]) ? null
-            : $"the state hashes differ: {string.Join(", ", hashes)}";
+        return DifferentHashes(nodes, "stateHash") ?? DifferentHashes(nodes.Where(node => node != NetworkPlan.Slim), "balancesHash");
     }
 
     /// <inheritdoc/>
     public void Dispose() => _http.Dispose();
 
+    private JsonObject BodyOf(Transfer transfer) => records is null ? transfer.ToJson()
+        : new() { ["raw"] = Convert.ToBase64String(records.CallOf(transfer.Payer, transfer.Payee, transfer.Amount, transfer.Nonce)) };
+
+    private string? WrongRecordOf(string node)
+    {
+        foreach ((string key, int expected) in records?.Expected ?? ReadOnlyDictionary<string, int>.Empty)
+        {
+            string? value = (string?)Ask(node, $"/api/v11/records?key={key}")?["value"];
+            int? length = value is null ? null : Convert.FromBase64String(value).Length;
+            if (length != expected)
+                return string.Create(CultureInfo.InvariantCulture, $"{node} gives record {key} '{length}' bytes instead of {expected}");
+        }
+        return null;
+    }
+
+    private string? DifferentHashes(IEnumerable<string> compared, string name)
+    {
+        string?[] hashes = [.. compared.Select(node => (string?)Ask(node, "/api/v11/state/hash")?[name])];
+        return hashes[0] is not null && Array.TrueForAll(hashes, hash => hash == hashes[0]) ? null
+            : $"the nodes differ in {name}: {string.Join(", ", hashes)}";
+    }
+
     private void Book(Transfer transfer)
     {
+        records?.Book(transfer.Payer, transfer.Nonce);
         _open.Remove(transfer);
         _balances[transfer.Payer] -= transfer.Amount;
         _balances[transfer.Payee] += transfer.Amount;

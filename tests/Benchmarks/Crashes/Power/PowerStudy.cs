@@ -41,18 +41,20 @@ internal sealed class PowerStudy
 
     private bool KeepsImages { get; init; }
 
+    private bool HasRecords { get; init; }
+
     /// <summary>Runs the study and prints a line per round.</summary>
     /// <param name="arguments">The program, a folder for its output, and the options <c>--rounds N</c> (default 100), <c>--first N</c>, the
-    /// number of the first round (default 1), <c>--seed S</c> (default 1), <c>--port P</c>, the first of 15 ports (default: free ones), and
-    /// <c>--keep</c>, which keeps the images of a failed round.</param>
+    /// number of the first round (default 1), <c>--seed S</c> (default 1), <c>--port P</c>, the first of 15 ports (default: free ones),
+    /// <c>--keep</c>, which keeps the images of a failed round, and <c>--records</c>, with which each transfer also writes records.</param>
     /// <param name="output">Gets the lines.</param>
     /// <returns>The exit code: 0 when every round passed, 3 when one failed, 2 when the study cannot run.</returns>
     public static int Run(string[] arguments, TextWriter output)
     {
-        bool keeps = StudyOptions.Take(ref arguments, "--keep");
+        bool keeps = StudyOptions.Take(ref arguments, "--keep"), hasRecords = StudyOptions.Take(ref arguments, "--records");
         if (arguments is not [var program, var folder, .. var rest] || rest.Length % 2 != 0 || !File.Exists(program))
         {
-            output.WriteLine("Usage: power PROGRAM FOLDER [--rounds N] [--first N] [--seed S] [--port P] [--keep]: "
+            output.WriteLine("Usage: power PROGRAM FOLDER [--rounds N] [--first N] [--seed S] [--port P] [--keep] [--records]: "
                 + "PROGRAM is the executable aurigraph-sim, FOLDER receives its output.");
             return 2;
         }
@@ -64,7 +66,11 @@ internal sealed class PowerStudy
         int port = StudyOptions.Number(rest, "--port", 0) is > 0 and int given ? given
             : FreePorts.Find(NodesMax * LiveSettings.PortsPerNode) ?? throw new IOException("No ports are free.");
         ulong seed = (ulong)StudyOptions.Number(rest, "--seed", 1);
-        var study = new PowerStudy(Path.GetFullPath(program), Path.GetFullPath(folder), seed, port, output) { KeepsImages = keeps };
+        var study = new PowerStudy(Path.GetFullPath(program), Path.GetFullPath(folder), seed, port, output)
+        {
+            KeepsImages = keeps,
+            HasRecords = hasRecords,
+        };
         return OwnThread.Run(() => study.Play(StudyOptions.Number(rest, "--first", 1), StudyOptions.Number(rest, "--rounds", 100)));
     }
 
@@ -98,7 +104,7 @@ internal sealed class PowerStudy
     {
         int number = (first - 1) / RoundsPerNetwork;
         int last = Math.Min(lastOfStudy, (number + 1) * RoundsPerNetwork);
-        var plan = NetworkPlan.Draw(_seed, number);
+        var plan = NetworkPlan.Draw(_seed, number, HasRecords);
         string folder = Path.Combine(_folder, string.Create(CultureInfo.InvariantCulture, $"from-round-{first:000}"));
         _output.WriteLine($"A new network in {folder}: {plan}");
         SeededGenerator transfers = new SeededGenerator(_seed).Derive("transfers", first);

@@ -47,7 +47,7 @@ internal sealed class PoweredNetwork : IDisposable
         File.WriteAllText(scenario, plan.ToScenario(firstPort));
         _command = [program, "node", "--config", scenario, "--data", store.Data, .. plan.Nodes.SelectMany(node => new[] { "--id", node })];
         _disks = [.. plan.Nodes.Select(node => new DiskImage(store, node))];
-        _client = new PayingClient(plan.Nodes, firstPort, generator);
+        _client = new PayingClient(plan.Nodes, firstPort, generator, plan.RecordBytes is { } bytes ? new RecordBook(bytes) : null);
     }
 
     /// <summary>The number of transfers that were acknowledged.</summary>
