@@ -6,13 +6,16 @@ using System.Text.Json.Nodes;
 using Aurigraph.Live.Time;
 using Aurigraph.Testbed.Sessions;
 using Aurigraph.Units;
+using EtcdClient = Aurigraph.CommandLine.Tests.Learning.EtcdClient;
 
 namespace Aurigraph.Benchmarks.Etcd;
 
-/// <summary>Three members of etcd with its default settings. The load is one put per transaction, sent to the JSON gateway of the leader,
-/// which costs the followers nothing.</summary>
+/// <summary>Three members of etcd with its default settings. A load at a fixed rate is one put per transaction, sent to the JSON gateway of
+/// the leader, which costs the followers nothing. Batches of puts are transactions of its gRPC interface.</summary>
 internal sealed class EtcdCluster : ICluster
 {
+    private const int OperationsByDefault = 128;
+
     private readonly HttpClient _http = new(new SocketsHttpHandler { UseProxy = false, MaxConnectionsPerServer = 256 });
     private readonly EtcdSettings _settings;
     private readonly int _firstPort = FreePorts.Find(6) ?? throw new IOException("No ports are free.");
@@ -29,6 +32,7 @@ internal sealed class EtcdCluster : ICluster
                 "--listen-peer-urls", PeerUrl(m), "--initial-advertise-peer-urls", PeerUrl(m),
                 "--listen-client-urls", ClientUrl(m), "--advertise-client-urls", ClientUrl(m),
                 "--heartbeat-interval", $"{EtcdSettings.HeartbeatMs}", "--election-timeout", $"{EtcdSettings.ElectionTimeoutMs}",
+                "--max-txn-ops", $"{Math.Max(OperationsByDefault, settings.Puts)}",
             ],
             new Dictionary<string, string>(StringComparer.Ordinal), Path.Combine(folder, $"{NameOf(m)}.log")))];
     }
@@ -74,6 +78,28 @@ internal sealed class EtcdCluster : ICluster
     }
 
     /// <inheritdoc/>
+    public async Task<(double PerSecond, long All)> SaturateAsync(int leader)
+    {
+        using var client = new EtcdClient(new Uri(ClientUrl(leader)).Authority);
+        byte[] value = RandomNumberGenerator.GetBytes(EtcdSettings.PutBytes);
+        var clock = Stopwatch.StartNew();
+        long all = 0, measured = 0;
+        await Task.WhenAll(Enumerable.Range(0, _settings.OpenBatches).Select(_ => KeepSendingAsync())).ConfigureAwait(false);
+        return ((double)measured / (EtcdSettings.StageSeconds - EtcdSettings.PutWarmupSeconds), all);
+
+        async Task KeepSendingAsync()
+        {
+            while (clock.Elapsed.TotalSeconds < EtcdSettings.StageSeconds)
+            {
+                await client.PutAllAsync(DrawKeys(), value).ConfigureAwait(false);
+                Interlocked.Add(ref all, _settings.Puts);
+                if (clock.Elapsed.TotalSeconds is >= EtcdSettings.PutWarmupSeconds and < EtcdSettings.StageSeconds)
+                    Interlocked.Add(ref measured, _settings.Puts);
+            }
+        }
+    }
+
+    /// <inheritdoc/>
     public void Dispose()
     {
         foreach (ServerProcess member in Members)
@@ -84,6 +110,15 @@ internal sealed class EtcdCluster : ICluster
     private static string NameOf(int member) => $"etcd-{member + 1}";
 
     private static long Whole(JsonNode? text) => long.Parse((string)text!, CultureInfo.InvariantCulture);
+
+    /// <summary>etcd refuses a transaction that puts one key twice.</summary>
+    private HashSet<int> DrawKeys()
+    {
+        HashSet<int> keys = [];
+        while (keys.Count < _settings.Puts)
+            keys.Add(RandomNumberGenerator.GetInt32(EtcdSettings.Accounts));
+        return keys;
+    }
 
     private string PeerUrl(int member) => $"http://127.0.0.1:{_firstPort + (2 * member)}";
 

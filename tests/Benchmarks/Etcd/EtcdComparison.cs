@@ -13,6 +13,9 @@ internal static class EtcdComparison
           --idle S            how long idle followers are measured, after the load (default 10; 0 for not at all)
           --rate N            transactions per second (default 185)
           --batch N           most transactions in an entry of the node's log (default 1, as in etcd)
+          --puts N            measures the highest rate of puts of 1 KB instead, with N in each entry; the sides then take turns
+          --open N            with --puts: the batches that clients keep under way (default 32)
+          --rounds N          with --puts: the turns of each side (default 3)
           --sides NAME,...    node, etcd or both (default)
           --etcd PATH         the executable of etcd (default: on the PATH; Debian's package is etcd-server)
           --environment FILE  lines NAME=VALUE that replace the runtime settings of this build, to measure another one
@@ -37,7 +40,9 @@ internal static class EtcdComparison
         });
         try
         {
-            await CompareAsync(new EtcdSettings(Path.GetFullPath(program), folder, rest), stop.Token).ConfigureAwait(false);
+            var settings = new EtcdSettings(Path.GetFullPath(program), folder, rest);
+            Func<EtcdSettings, CancellationToken, Task> compare = settings.Puts > 0 ? PutComparison.RunAsync : CompareAsync;
+            await compare(settings, stop.Token).ConfigureAwait(false);
         }
         catch (Exception problem) when (problem is InvalidOperationException or OperationCanceledException)
         {

@@ -23,9 +23,15 @@ internal sealed record EtcdSettings(string Program, string Folder, string[] Opti
     /// <summary>Number of accounts, and of keys in etcd.</summary>
     public const int Accounts = 100_000;
 
+    /// <summary>Bytes of the value of a put.</summary>
+    public const int PutBytes = 1_000;
+
+    /// <summary>Puts are counted from this second of a stage to its end.</summary>
+    public const int PutWarmupSeconds = 8;
+
     /// <summary>The names of all options. Each takes a value.</summary>
     public static IReadOnlyList<string> Names { get; } =
-        ["--seconds", "--idle", "--rate", "--batch", "--sides", "--etcd", "--environment", "--set"];
+        ["--seconds", "--idle", "--rate", "--batch", "--sides", "--etcd", "--environment", "--set", "--puts", "--open", "--rounds"];
 
     /// <summary>Number of stages of load.</summary>
     public int Stages => (StudyOptions.Number(Options, "--seconds", 80) + StageSeconds - 1) / StageSeconds;
@@ -38,6 +44,15 @@ internal sealed record EtcdSettings(string Program, string Folder, string[] Opti
 
     /// <summary>Most transactions in an entry of our log.</summary>
     public int BatchMax => StudyOptions.Number(Options, "--batch", 1);
+
+    /// <summary>The puts in each entry of both logs; 0 to compare CPU times at a fixed rate instead.</summary>
+    public int Puts => StudyOptions.Number(Options, "--puts", 0);
+
+    /// <summary>The batches of puts that clients keep under way.</summary>
+    public int OpenBatches => StudyOptions.Number(Options, "--open", 32);
+
+    /// <summary>How often each side is saturated with puts.</summary>
+    public int Rounds => StudyOptions.Number(Options, "--rounds", 3);
 
     /// <summary>The executable of etcd: a path, or a name on the PATH.</summary>
     public string Etcd => Text("--etcd") ?? "etcd";

@@ -13,4 +13,10 @@ internal interface ICluster : IDisposable
     /// <param name="leader">The member that leads.</param>
     /// <returns>The median finality after the warm-up of the stage, milliseconds.</returns>
     Task<double> LoadAsync(int leader);
+
+    /// <summary>Keeps <see cref="EtcdSettings.OpenBatches"/> batches of puts under way at a member for one stage. Fails unless all of them
+    /// are acknowledged.</summary>
+    /// <param name="leader">The member that leads.</param>
+    /// <returns>The puts per second after the warm-up, and the number of all puts.</returns>
+    Task<(double PerSecond, long All)> SaturateAsync(int leader);
 }

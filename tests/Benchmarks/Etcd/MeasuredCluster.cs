@@ -44,6 +44,15 @@ internal sealed class MeasuredCluster(ICluster cluster, CancellationToken stop)
             last.Leader.Since(first.Leader, entries), finalityMs);
     }
 
+    /// <summary>Runs one stage with as many puts as the cluster takes.</summary>
+    public async Task<PutFigures> SaturateAsync()
+    {
+        long first = (await ReadAsync().ConfigureAwait(false)).CommitIndex;
+        (double perSecond, long all) = await cluster.SaturateAsync(_leader).ConfigureAwait(false);
+        long last = (await ReadAsync().ConfigureAwait(false)).CommitIndex;
+        return new PutFigures(perSecond, (double)all / (last - first));
+    }
+
     /// <summary>Returns what a follower uses per second without load.</summary>
     public async Task<Usage> IdleAsync(int seconds)
     {

@@ -9,12 +9,14 @@ namespace Aurigraph.Benchmarks.Etcd;
 /// <summary>Three validators, started with <c>node</c> and loaded with <c>drive</c> of the measured program.</summary>
 internal sealed class NodeCluster : ICluster
 {
+    private const int GrpcOffset = 3 * LiveSettings.PortsPerNode;
+
     private readonly HttpClient _http = new(new SocketsHttpHandler { UseProxy = false });
     private readonly EtcdSettings _settings;
     private readonly IReadOnlyDictionary<string, string> _environment;
     private readonly string _folder;
     private readonly string _scenario;
-    private readonly int _firstPort = FreePorts.Find(3 * LiveSettings.PortsPerNode) ?? throw new IOException("No ports are free.");
+    private readonly int _firstPort = FreePorts.Find(GrpcOffset + 3) ?? throw new IOException("No ports are free.");
     private int _drivers;
 
     /// <summary>Starts the nodes in an empty folder.</summary>
@@ -34,16 +36,23 @@ internal sealed class NodeCluster : ICluster
     /// <inheritdoc/>
     public IReadOnlyList<ServerProcess> Members { get; }
 
+    private int WarmupSeconds => _settings.Puts > 0 ? EtcdSettings.PutWarmupSeconds : EtcdSettings.WarmupSeconds;
+
     private string Scenario => $$"""
         schema: aurigraph.sim/1
         name: beside-etcd
-        warmup: {{EtcdSettings.WarmupSeconds}}s
-        duration: {{EtcdSettings.StageSeconds - EtcdSettings.WarmupSeconds}}s
+        warmup: {{WarmupSeconds}}s
+        duration: {{EtcdSettings.StageSeconds - WarmupSeconds}}s
         drain: 30s
         deployment:
           containers:
             - { role: validator, count: 3, cores: 2, memory: 1GB }
         consensus: { electionTimeout: {{EtcdSettings.ElectionTimeoutMs}}ms, heartbeat: {{EtcdSettings.HeartbeatMs}}ms }
+        {{(_settings.Puts > 0 ? Puts : Transfers)}}
+
+        """;
+
+    private string Transfers => $$"""
         batching: { maxTransactions: {{_settings.BatchMax}} }
         storage: { cache: 32MB, writeBuffer: 16MB }
         workload:
@@ -52,7 +61,22 @@ internal sealed class NodeCluster : ICluster
           accounts: { count: {{EtcdSettings.Accounts}}, skew: none }
           stages: [ { rate: {{_settings.Rate}}/s, for: rest } ]
         live: { basePort: {{_firstPort}} }
+        """;
 
+    /// <summary>etcd keeps all its keys in the page cache, so the cache of a node has room for all records too.</summary>
+    private string Puts => $$"""
+        batching: { maxTransactions: {{_settings.Puts}}, maxDelay: 100ms }
+        storage: { state: memory, cache: 256MB, writeBuffer: 64MB }
+        crypto: { scheme: none }
+        workload:
+          submitTo: validator
+          client: { protocol: grpc-batch }
+          arrival: { closed: { clients: {{_settings.Puts * _settings.OpenBatches}}, think: 0s } }
+          accounts: { count: {{EtcdSettings.Accounts}}, skew: none }
+          records: { existing: {{EtcdSettings.Accounts}} }
+          mix: [ { name: put, share: 100%, writes: 0, records: { changes: 1, size: {{EtcdSettings.PutBytes}}B } } ]
+          stages: [ { rate: 1M/s, for: rest } ]
+        live: { basePort: {{_firstPort}}, grpcPort: {{_firstPort + GrpcOffset}} }
         """;
 
     /// <inheritdoc/>
@@ -74,7 +98,27 @@ internal sealed class NodeCluster : ICluster
     }
 
     /// <inheritdoc/>
-    public async Task<double> LoadAsync(int leader)
+    public async Task<double> LoadAsync(int leader) => (double)(await DriveAsync(leader).ConfigureAwait(false))["finalityMs"]!["p50"]!;
+
+    /// <inheritdoc/>
+    public async Task<(double PerSecond, long All)> SaturateAsync(int leader)
+    {
+        JsonNode figures = await DriveAsync(leader).ConfigureAwait(false);
+        return ((double)figures["acknowledgedTps"]!, (long)figures["acknowledged"]!);
+    }
+
+    /// <inheritdoc/>
+    public void Dispose()
+    {
+        foreach (ServerProcess member in Members)
+            member.Dispose();
+        _http.Dispose();
+    }
+
+    private static string NameOf(int member) => $"validator-{member + 1}";
+
+    /// <summary>Runs one stage, and returns the figures of the driver.</summary>
+    private async Task<JsonNode> DriveAsync(int leader)
     {
         var start = new ProcessStartInfo(_settings.Program,
         [
@@ -94,20 +138,10 @@ internal sealed class NodeCluster : ICluster
         await driver.WaitForExitAsync().ConfigureAwait(false);
         JsonNode? figures = driver.ExitCode == 0 ? JsonNode.Parse(output) : null;
         return figures is not null && (long)figures["acknowledged"]! == (long)figures["submitted"]!
-            ? (double)figures["finalityMs"]!["p50"]!
+            ? figures
             : throw new InvalidOperationException($"Not all transactions were acknowledged; drive exited with {driver.ExitCode}: {output}"
                 + await remarks.ConfigureAwait(false));
     }
-
-    /// <inheritdoc/>
-    public void Dispose()
-    {
-        foreach (ServerProcess member in Members)
-            member.Dispose();
-        _http.Dispose();
-    }
-
-    private static string NameOf(int member) => $"validator-{member + 1}";
 
     private int PortOf(int member) => _firstPort + (member * LiveSettings.PortsPerNode);
 }

@@ -8,7 +8,8 @@ using Google.Protobuf;
 namespace Aurigraph.CommandLine.Tests.Learning;
 
 /// <summary>Calls one member of etcd by gRPC, over one connection. A call that fails throws.</summary>
-internal sealed class EtcdClient(EtcdMember member) : IDisposable
+/// <param name="at">The member's host and port for clients.</param>
+internal sealed class EtcdClient(string at) : IDisposable
 {
     public const int KeyBytes = 8;
 
@@ -16,8 +17,13 @@ internal sealed class EtcdClient(EtcdMember member) : IDisposable
     private const int PrefixBytes = 5; // Of a gRPC message: whether it is compressed, and its length.
 
     private readonly HttpClient _http = new(new SocketsHttpHandler { UseProxy = false, UseCookies = false });
-    private readonly Uri _put = new($"http://{member.At}/etcdserverpb.KV/Put");
-    private readonly Uri _check = new($"http://{member.At}/grpc.health.v1.Health/Check");
+    private readonly Uri _put = new($"http://{at}/etcdserverpb.KV/Put");
+    private readonly Uri _transaction = new($"http://{at}/etcdserverpb.KV/Txn");
+    private readonly Uri _check = new($"http://{at}/grpc.health.v1.Health/Check");
+
+    public EtcdClient(EtcdMember member) : this(member.At)
+    {
+    }
 
     /// <summary>Writes a random value under a random key.</summary>
     public Task PutAsync(Random random, int valueBytes)
@@ -26,6 +32,17 @@ internal sealed class EtcdClient(EtcdMember member) : IDisposable
         random.NextBytes(value);
         byte[] key = Encoding.ASCII.GetBytes($"key{random.Next(Keys):00000}");
         return CallAsync(_put, [.. Field(1, key), .. Field(2, value)]);
+    }
+
+    /// <summary>Writes one value under different keys, in one transaction and so in one entry of the log.</summary>
+    public Task PutAllAsync(IEnumerable<int> keys, byte[] value)
+    {
+        const int Operations = 2, Put = 2; // The fields `success` of TxnRequest, and `request_put` of RequestOp.
+        byte[] valueField = Field(2, value);
+        using var message = new MemoryStream();
+        foreach (int key in keys)
+            message.Write(Field(Operations, Field(Put, [.. Field(1, Encoding.ASCII.GetBytes($"{key:x16}")), .. valueField])));
+        return CallAsync(_transaction, message.ToArray());
     }
 
     /// <summary>A request that the member answers without any work.</summary>
