@@ -5,12 +5,15 @@ on:
   push:
     branches: [main]
   pull_request:
+  schedule:
+    - cron: '17 2 * * 0'   # every Sunday, for the job `studies`
 
 permissions:
   contents: read
 
 jobs:
   tests:
+    if: github.event_name != 'schedule'
     runs-on: ubuntu-latest
     timeout-minutes: 90
     steps:
@@ -23,7 +26,22 @@ jobs:
       - name: Build, test and run as a newcomer would
         run: .ci/run
 
+  studies:
+    if: github.event_name == 'schedule'
+    runs-on: ubuntu-latest
+    timeout-minutes: 360   # the most that GitHub's own runners allow
+    steps:
+      - uses: actions/checkout@v4
+        with:
+          fetch-depth: 0
+      - uses: actions/setup-dotnet@v4
+        with:
+          global-json-file: global.json
+      - name: Also run the long studies, and measure the coverage
+        run: .ci/run all
+
   scenario:
+    if: github.event_name != 'schedule'
     strategy:
       fail-fast: false
       matrix:
