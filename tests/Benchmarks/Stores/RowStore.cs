@@ -2,18 +2,14 @@ using Aurigraph.Storage.States;
 
 namespace Aurigraph.Benchmarks.Stores;
 
-/// <summary>The current store, with a row per account.</summary>
+/// <summary>The state store, with a row per account.</summary>
 /// <param name="accounts">Number of accounts.</param>
 /// <param name="rowSize">Size of a row, bytes.</param>
-internal sealed class RowStore(long accounts, int rowSize) : IMeasuredStore
+internal sealed class RowStore(long accounts, int rowSize)
 {
-    private readonly byte[] _keys = new byte[256 * AccountKey.Size];
+    private readonly byte[] _keys = new byte[AccountKey.Size];
     private readonly byte[] _row = new byte[rowSize];
     private RocksDatabase? _database;
-
-    public string Name => "rows";
-
-    public IReadOnlyList<int> KeysAtOnce => [1, 250];
 
     public IDisposable Open(string folder, StateStoreSettings settings) => _database = RocksDatabase.Open(folder, settings);
 
@@ -28,22 +24,13 @@ internal sealed class RowStore(long accounts, int rowSize) : IMeasuredStore
         _database!.Commit(isSynced: false);
     }
 
-    public void Settle()
-    {
-        _database!.Flush();
-        CompactionWait.Await(_database.Property);
-    }
-
     /// <summary>Waits until merging is complete.</summary>
     public void AwaitMerging() => CompactionWait.Await(_database!.Property);
 
     /// <summary>Looks up accounts; may be called by several threads at once.</summary>
-    public LookupCost LookOnThread(ReadOnlySpan<long> looked) => Look(looked, new byte[looked.Length * AccountKey.Size]);
-
-    public LookupCost LookUp(ReadOnlySpan<long> looked) => Look(looked, _keys);
-
-    private LookupCost Look(ReadOnlySpan<long> looked, byte[] keys)
+    public LookupCost LookOnThread(ReadOnlySpan<long> looked)
     {
+        byte[] keys = new byte[looked.Length * AccountKey.Size];
         Span<long> balances = stackalloc long[looked.Length];
         for (int i = 0; i < looked.Length; i++)
             AccountKey.Write(keys.AsSpan(i * AccountKey.Size), 0, looked[i]);
