@@ -44,10 +44,10 @@ internal static class FaultHunt
     public static void AssertFound(MutantCompiler compiler, Mutant mutant, Type trial, ulong seeds, ITestOutputHelper output)
     {
         Row? row = FindingTable.Row(mutant);
-        Finding? found = Find(compiler, mutant, trial, seeds, FindingTable.IsApproving ? null : row);
+        Finding? found = Find(compiler, mutant, trial, seeds, Approval.IsRequested ? null : row);
         Assert.True(found is not null, $"\"{mutant.Name}\" was not found within {seeds} seeds.");
         output.WriteLine($"{mutant.Name}: seed {found.Seed}: {found.Text}");
-        if (FindingTable.IsApproving)
+        if (Approval.IsRequested)
             FindingTable.Approve(mutant, known => new Row(found.Property, found.Seed, known?.Fuzz ?? ""));
         else
             Assert.True(row?.Property == found.Property,

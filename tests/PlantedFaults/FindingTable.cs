@@ -42,9 +42,6 @@ internal static class FindingTable
 
     private static string File { get; } = Path.Combine(RepositoryFolder.Root, "tests", "PlantedFaults", "README.md");
 
-    /// <summary>Whether findings are written instead of compared.</summary>
-    public static bool IsApproving { get; } = Environment.GetEnvironmentVariable("AURIGRAPH_APPROVE") == "1";
-
     /// <summary>Returns the row of a mutant; null when there is none.</summary>
     public static Row? Row(Mutant mutant) => Rows().GetValueOrDefault(mutant.Name);
 

@@ -34,11 +34,11 @@ public sealed class FuzzFaultTests(ITestOutputHelper output)
         if (SavedScenarios.Of(mutant) is { } saved && Finding.With(0, _ => planted(saved)) is { } again && again.Property == property)
             return;
 
-        Finding? found = FaultHunt.Fuzz(planted, Seeds).FirstOrDefault(one => FindingTable.IsApproving || one.Property == property);
+        Finding? found = FaultHunt.Fuzz(planted, Seeds).FirstOrDefault(one => Approval.IsRequested || one.Property == property);
 
         Assert.True(found is not null, $"\"{error}\" was not found by {property} within {Seeds} seeds.");
         output.WriteLine($"{error}: seed {found.Seed}: {found.Text}");
-        if (!FindingTable.IsApproving)
+        if (!Approval.IsRequested)
             return;
         SavedScenarios.Save(mutant, RandomScenario.Read(found.Seed).OwnYaml);
         FindingTable.Approve(mutant, _ => new Row(found.Property, null, "yes"));
@@ -74,7 +74,7 @@ public sealed class FuzzFaultTests(ITestOutputHelper output)
 
         output.WriteLine($"{error}: seed {found?.Seed}: {found?.Text}");
         string result = found is null ? "no" : "yes";
-        if (FindingTable.IsApproving)
+        if (Approval.IsRequested)
             FindingTable.Approve(mutant, row => row! with { Fuzz = result });
         else
             Assert.Equal(FindingTable.Row(mutant)!.Fuzz, result);

@@ -26,7 +26,7 @@ public sealed class FaultMessageTests
             foreach (string line in Told(given))
                 actual.Append("=> ").Append(line).Append('\n');
         }
-        if (Environment.GetEnvironmentVariable("AURIGRAPH_APPROVE") == "1")
+        if (Approval.IsRequested)
             File.WriteAllText(Approved, actual.ToString());
         Assert.Equal(actual.ToString(), File.ReadAllText(Approved), ignoreLineEndingDifferences: true);
         Assert.True(cases.Length > 40);

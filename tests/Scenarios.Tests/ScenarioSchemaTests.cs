@@ -50,7 +50,7 @@ public sealed class ScenarioSchemaTests
 
     private static void IsCurrent(string path, string current)
     {
-        if (Environment.GetEnvironmentVariable("AURIGRAPH_APPROVE") == "1")
+        if (Approval.IsRequested)
             File.WriteAllText(path, current);
         Assert.Equal(current, File.ReadAllText(path), ignoreLineEndingDifferences: true);
     }

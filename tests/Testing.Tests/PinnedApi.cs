@@ -11,15 +11,14 @@ internal static class PinnedApi
         string[] offered = [.. ApiSurface.Of(package)];
         string path = RepositoryFolder.PathOf(list);
         string[] pinned = File.ReadAllLines(path);
-        bool isApproving = Environment.GetEnvironmentVariable("AURIGRAPH_APPROVE") == "1";
 
         string[] gone = [.. pinned.Except(offered)], added = [.. offered.Except(pinned)];
-        if (isApproving)
+        if (Approval.IsRequested)
             File.WriteAllText(path, string.Concat(pinned.Concat(added).Order(StringComparer.Ordinal).Select(entry => entry + "\n")));
 
         Assert.True(gone.Length == 0,
             $"Users rely on these entries of {list}, but the package no longer has them. Put them back:\n{string.Join('\n', gone)}");
-        Assert.True(added.Length == 0 || isApproving,
+        Assert.True(added.Length == 0 || Approval.IsRequested,
             $"These are not in {list}. To promise them, run this test with AURIGRAPH_APPROVE=1:\n{string.Join('\n', added)}");
     }
 }

@@ -22,7 +22,7 @@ public sealed class RandomDesignTests
         Assert.All(recorded.Keys, design => Assert.InRange(design, 0, Designs - 1));
         Error[] errors = [.. Enumerable.Range(0, Designs).Select(Measure)];
 
-        if (Environment.GetEnvironmentVariable("AURIGRAPH_APPROVE") == "1")
+        if (Approval.IsRequested)
         {
             foreach (Error error in errors.Where(e => !recorded.TryGetValue(e.Design, out Error? known) || e.IsBetterThan(known)))
                 recorded[error.Design] = error;

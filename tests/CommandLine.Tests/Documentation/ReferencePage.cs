@@ -6,8 +6,6 @@ internal sealed class ReferencePage(string path)
 {
     private const int HeadLines = 2;
 
-    public static bool IsApproving => Environment.GetEnvironmentVariable("AURIGRAPH_APPROVE") == "1";
-
     public string[] Lines => File.ReadAllLines(RepositoryFolder.PathOf(path));
 
     /// <summary>The cells of a row; the first without its backticks.</summary>
@@ -28,7 +26,7 @@ internal sealed class ReferencePage(string path)
     public void Is(IEnumerable<string> lines)
     {
         string[] wanted = [.. lines];
-        if (IsApproving)
+        if (Approval.IsRequested)
             File.WriteAllText(RepositoryFolder.PathOf(path), string.Join('\n', wanted) + "\n");
         Assert.True(wanted.SequenceEqual(Lines), $"{path} is out of date; run this test with AURIGRAPH_APPROVE=1.\n" +
             string.Join('\n', wanted.Except(Lines).Select(l => "+ " + l).Concat(Lines.Except(wanted).Select(l => "- " + l))));

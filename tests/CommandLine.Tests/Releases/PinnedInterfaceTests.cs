@@ -44,12 +44,12 @@ public sealed class PinnedInterfaceTests
         // A field that was null or an empty list in the sample may have fields of its own in a later one.
         string[] gone = [.. pinned.Except(offered).Where(entry => !offered.Any(other => WrittenFigures.IsBelow(other, entry)))];
         string[] added = [.. offered.Except(pinned)];
-        if (ReferencePage.IsApproving)
+        if (Approval.IsRequested)
             await File.WriteAllTextAsync(path, string.Concat(pinned.Concat(added).Order(StringComparer.Ordinal).Select(e => e + "\n")));
 
         Assert.True(gone.Length == 0,
             $"Users rely on these entries of {List}, but the program no longer has them. Put them back:\n{string.Join('\n', gone)}");
-        Assert.True(added.Length == 0 || ReferencePage.IsApproving,
+        Assert.True(added.Length == 0 || Approval.IsRequested,
             $"These are not in {List}. To promise them, run this test with AURIGRAPH_APPROVE=1:\n{string.Join('\n', added)}");
     }
 

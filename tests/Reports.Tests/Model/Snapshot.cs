@@ -6,7 +6,7 @@ internal static class Snapshot
     public static void Matches(string name, string actual)
     {
         string path = RepositoryFolder.PathOf($"tests/Reports.Tests/Model/Approved/{name}.txt");
-        if (Environment.GetEnvironmentVariable("AURIGRAPH_APPROVE") == "1")
+        if (Approval.IsRequested)
             File.WriteAllText(path, actual);
         Assert.Equal(File.ReadAllText(path), actual, ignoreLineEndingDifferences: true);
     }

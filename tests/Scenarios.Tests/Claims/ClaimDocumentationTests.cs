@@ -17,7 +17,7 @@ public sealed class ClaimDocumentationTests
         int start = text.IndexOf(Head, StringComparison.Ordinal) + Head.Length;
         int end = text.IndexOf("\n\n", start, StringComparison.Ordinal);
         string rows = string.Join('\n', ClaimMetrics.All.Select(Row).Distinct(StringComparer.Ordinal));
-        if (Environment.GetEnvironmentVariable("AURIGRAPH_APPROVE") == "1")
+        if (Approval.IsRequested)
             System.IO.File.WriteAllText(File, text[..start] + rows + text[end..]);
         else
             Assert.Equal(rows, text[start..end]);

@@ -188,7 +188,7 @@ public sealed class LiveLedgerTests : IDisposable
     {
         string folder = Path.Combine(RepositoryFolder.Root, "scenarios", "validation", name);
         string ofRows = ErrorLedgerFile.Text(new LedgerFolder(folder).Summary());
-        if (Environment.GetEnvironmentVariable("AURIGRAPH_APPROVE") == "1")
+        if (Approval.IsRequested)
             File.WriteAllText(Path.Combine(folder, ErrorLedgerFile.Name), ofRows);
 
         Assert.Equal(ofRows, File.ReadAllText(Path.Combine(folder, ErrorLedgerFile.Name)));
