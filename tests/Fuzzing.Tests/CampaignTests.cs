@@ -36,6 +36,8 @@ public sealed class CampaignTests
     [InlineData("large-batches-between-operations")]
     [InlineData("entry-applied-before-restoring")] // A snapshot has arrived, and is not restored yet.
     [InlineData("refused-call-before-resent-transfers")] // A stopped slim node keeps the network at a version without calls.
+    [InlineData("throttled-calm-run")] // Half a core delays a batch beyond its timeout.
+    [InlineData("empty-segments-after-last-entry")]
     [Trait("Category", "slow")]
     [Trait("Suite", "promises")]
     public void Rare_schedules_break_no_property(string name)

@@ -27,11 +27,16 @@ internal sealed class IdleAudit(SimulatedWorld world, FullDetail full, SeededGen
     public IEnumerable<string> Backlog => _asked.Select(node => $"{node} does not answer a question about its accounts")
         .Concat(Running.Where(HoldsMempool).Select(node => $"the mempool of {node.Id} holds memory, although no transaction is open"))
         .Concat(_atRest.SelectMany(audit => audit.Leftovers))
-        .Concat(Running.SelectMany(node => FileAudit.Expired(StoresOf(node), world.Experiment)))
+        .Concat(ExpiredSegments)
         .Concat(Running.SelectMany(node => FileAudit.Strays(StoresOf(node), world.Experiment)));
 
     /// <summary>The files that nodes have yet to close, as clauses. This is slow, so ask for it last.</summary>
     public IEnumerable<string> OpenFiles => Running.Select(StoresOf).SelectMany(FileAudit.Open);
+
+    /// <summary>An archive keeps its last entry, and so the empty segments that each start has added since. Only the last transactions
+    /// let it delete those, and a network that waits for a stopped node to agree on its version takes no calls.</summary>
+    private IEnumerable<string> ExpiredSegments =>
+        full.TakesLoad ? Running.SelectMany(node => FileAudit.Expired(StoresOf(node), world.Experiment)) : [];
 
     private IEnumerable<SimulatedNode> Running => world.Nodes.Where(node => node.IsUp);
 
