@@ -63,10 +63,25 @@ public sealed class RecordMixTests
 
     [Theory]
     [InlineData("5K", 0, 0)]
+    [InlineData("15K", 0.1, 0.4)] // All fit into the cache, but a changed record leaves its cached block.
     [InlineData("400K", 0.8, 1)]
     [InlineData("1000M", 2.8, 3.1)] // Filters and indexes have outgrown the cache too.
     public void The_more_records_outgrow_the_cache_the_more_a_transaction_reads(string existing, double least, double most) =>
         Assert.InRange(StoreOf(Changes, $"workload.records.existing={existing}").DiskReadsPerTransaction, least, most);
+
+    [Fact]
+    public void Records_that_fit_the_cache_and_never_change_are_not_read_from_disk() =>
+        Assert.Equal(0, StoreOf(Changes.Replace("changes", "reads", StringComparison.Ordinal), "workload.records.existing=5K")
+            .DiskReadsPerTransaction);
+
+    [Fact]
+    public void A_record_with_a_block_of_its_own_gains_nothing_from_the_cache_if_every_call_changes_it()
+    {
+        StoreModel store = StoreOf(Changes.Replace("1KB", "4KB", StringComparison.Ordinal), "workload.records.existing=4K");
+
+        // Half a write buffer of 8 MB answers for about a quarter of these records.
+        Assert.InRange(store.DiskReadsPerTransaction, 0.65, 0.85);
+    }
 
     [Fact]
     public void A_new_key_is_seldom_read_while_the_filters_fit_the_cache() =>

@@ -20,27 +20,23 @@ public static class CheApproximation
     /// <param name="share">The part of all blocks that the cache can hold; not negative. From 1 on, it holds all.</param>
     /// <returns>0 to 1.</returns>
     /// <exception cref="ArgumentOutOfRangeException">An argument is out of range.</exception>
-    public static double HitRatio(AccountPopularity popularity, double accountsPerBlock, double share) =>
-        HitRatio(popularity, accountsPerBlock, share, buffered: 0);
-
-    /// <summary>The same behind a write buffer, which answers for the accounts of so many recent writes.</summary>
-    internal static double HitRatio(AccountPopularity popularity, double accountsPerBlock, double share, double buffered)
+    public static double HitRatio(AccountPopularity popularity, double accountsPerBlock, double share)
     {
         if (!(share >= 0))
             throw new ArgumentOutOfRangeException(nameof(share), share, "The share must not be negative.");
         if (!(accountsPerBlock >= 1))
             throw new ArgumentOutOfRangeException(nameof(accountsPerBlock), accountsPerBlock, "A block must hold at least one account.");
-        if (share >= 1 || (buffered == 0 && (share == 0 || popularity.Groups.Count == 1)))
+        if (share >= 1 || share == 0 || popularity.Groups.Count == 1)
             return Math.Min(share, 1);
-        double time = share == 0 ? 0 : CharacteristicTime(popularity, accountsPerBlock, share);
+        double time = CharacteristicTime(popularity, accountsPerBlock, share);
         double missed = 0;
         foreach (PopularityGroup group in popularity.Groups)
-            missed += group.Accounts * group.Probability * DeterministicMath.Exp(-group.Probability * (time + buffered));
+            missed += group.Accounts * group.Probability * DeterministicMath.Exp(-group.Probability * time);
         return Math.Clamp(1 - (missed * DeterministicMath.Pow(Unread(popularity, time), accountsPerBlock - 1)), 0, 1);
     }
 
     /// <summary>How many reads it takes until a block leaves the cache, unless it is read again.</summary>
-    private static double CharacteristicTime(AccountPopularity popularity, double accountsPerBlock, double share)
+    internal static double CharacteristicTime(AccountPopularity popularity, double accountsPerBlock, double share)
     {
         double high = 1;
         // This ends: over time every account is read, so the share of absent blocks approaches 0.
@@ -62,7 +58,7 @@ public static class CheApproximation
     }
 
     /// <summary>The probability that an account is not read within so many reads; the mean over all accounts.</summary>
-    private static double Unread(AccountPopularity popularity, double time)
+    internal static double Unread(AccountPopularity popularity, double time)
     {
         double sum = 0;
         foreach (PopularityGroup group in popularity.Groups)

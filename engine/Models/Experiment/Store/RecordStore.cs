@@ -4,9 +4,9 @@ using Aurigraph.Units;
 namespace Aurigraph.Experiment;
 
 /// <summary>The costs of records in the state store of one node. <see cref="StoreModel"/> adds them to the costs of accounts.
-/// <para>Reads: an existing record is in a write buffer, or in a cached block, or its block is read from disk. The lookup of a new key
-/// reads a block only where a filter gives a false positive. Writes: a checkpoint writes each changed record once, and so does a flush.
-/// Records count as data that does not compress.</para></summary>
+/// <para>Reads: an existing record is in a write buffer, or in a cached block, or its block is read from disk
+/// (<see cref="RecordMisses"/>). The lookup of a new key reads a block only where a filter gives a false positive. Writes: a checkpoint
+/// writes each changed record once, and so does a flush. Records count as data that does not compress.</para></summary>
 public sealed class RecordStore
 {
     /// <summary>RocksDB closes a block that is this full if the next row does not fit.</summary>
@@ -43,13 +43,16 @@ public sealed class RecordStore
         double rowsPerBlock = Math.Ceiling(BlockFillMin * StoreModel.BlockBytes / load.RowBytes);
         BlockBytes = Math.Max(StoreModel.BlockBytes, rowsPerBlock * load.RowBytes);
         // On average, a write buffer is half full.
-        double hits = CheApproximation.HitRatio(popularity, rowsPerBlock, cache.RecordShare, load.Changes * TransactionsPerFlush / 2);
-        double unbuffered = 1 - CheApproximation.HitRatio(popularity, rowsPerBlock, 0, load.Changes * TransactionsPerFlush / 2);
-        double falsePositives = DeterministicMath.Pow(StoreModel.FilterErrorPerBit, experiment.Storage.BloomFilterBits);
+        var misses = new RecordMisses(popularity, rowsPerBlock, Buffered: load.Changes * TransactionsPerFlush / 2);
         double existing = load.Reads + load.Changes;
+        // LevelDB reads through the page cache, which has the files that were just written.
+        if (existing > 0 && experiment.Storage.Engine != StateEngine.LevelDb)
+            misses = misses with { MovedShare = load.Changes / existing, MergeRate = MergesPerTransaction(tree) / existing };
+        (double missed, double unbuffered) = (misses.With(cache.RecordShare), misses.With(cached: 0));
+        double falsePositives = DeterministicMath.Pow(StoreModel.FilterErrorPerBit, experiment.Storage.BloomFilterBits);
         double inVain = load.Creates * falsePositives * (tree.RunsAbove + 1) * (1 - cache.RecordShare);
-        Misses = (existing * (1 - hits)) + Math.Min(load.Creates, inVain);
-        Blocks = (existing * (1 - hits) * (1 + (falsePositives * tree.RunsAbove))) + inVain
+        Misses = (existing * missed) + Math.Min(load.Creates, inVain);
+        Blocks = (existing * missed * (1 + (falsePositives * tree.RunsAbove))) + inVain
             + (((existing * unbuffered) + load.Creates) * cache.IndexBlocks);
     }
 
@@ -98,6 +101,13 @@ public sealed class RecordStore
     /// <summary>CPU time of writing the records of a checkpoint of so many transactions, nanoseconds.</summary>
     public double CheckpointNs(NodeCosts costs, double transactions) =>
         Changed(transactions) * (costs.Of(NodeCost.StoreWritePerAccount) + (Load.WrittenRowBytes * costs.Of(NodeCost.CheckpointPerByte)));
+
+    /// <summary>How often merges replace a given block. In a small store, every merge of level 0 replaces all blocks.</summary>
+    private double MergesPerTransaction(LeveledTree tree)
+    {
+        double replacedShare = tree.MergedPerByte * ChangedBytes(TransactionsPerFlush) / Math.Max(1, Load.StoredBytes);
+        return Math.Min(replacedShare, 1.0 / LeveledTree.Level0Files) / TransactionsPerFlush;
+    }
 
     private double TransactionsThatChange(double records)
     {

@@ -14,7 +14,7 @@ internal sealed class DrawnScenario(DrawnDesign design, LedgerMachine machine)
     /// for seconds at a time, with compactions.</summary>
     private (int Warmup, int Window) Seconds => design switch
     {
-        { Records: not null } => (20, 25), // Several rounds of merges.
+        { Records: not null } => (20, 50), // A round of merges can take 20 s.
         { HasSlowDevice: true } => (10, 12),
         { IsOverloaded: true } => (design.Protocol.Polls() ? 18 : 14, 18),
         { Use: not null } => (16, 10),
