@@ -2,6 +2,7 @@ using Aurigraph.Capacity.Accuracy;
 using Aurigraph.Capacity.Search;
 using Aurigraph.Capacity.Study;
 using Aurigraph.Experiment;
+using Aurigraph.Reports.Capacity.Judgement;
 using Aurigraph.Reports.Capacity.Wording;
 
 namespace Aurigraph.Reports.Capacity.Decision;
@@ -39,6 +40,8 @@ internal static class Certainty
     {
         if (scenario is not { Likely: { } likely, Need: > 0 and double need })
             return "";
+        if (likely.Low >= need && AgedLimit.Of(scenario.Capacity) is { Likely: var (low, high) } aged && low < need && need <= high)
+            return $"The real limit of {scenario.Label} {aged.When} may be {LoadWords.Range(low, high)}, so measure before you decide.";
         return likely.High < need || likely.Low >= need ? "No likely error changes the verdict as written."
             : $"The real limit of {scenario.Label} may be {LoadWords.Range(likely.Low, likely.High)}, so measure before you decide.";
     }

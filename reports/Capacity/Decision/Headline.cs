@@ -42,7 +42,7 @@ internal static class Headline
         string planned = $"the planned {NumberFormat.Count(need)} TPS";
         string first = chosen.Decision.Verdict == GoVerdict.Go ? $"Roll out {chosen.Label}: it sustains {planned} as written."
             : $"{chosen.Label} sustains {planned} as written, but meet the conditions below before you roll it out.";
-        string limit = chosen.Capacity.Knee is null ? "" : $" Its limit is about {LoadWords.About(standing.Tps)} TPS.";
+        string limit = chosen.Capacity.Knee is null ? "" : $" Its limit is about {LoadWords.About(standing.Tps)} TPS.{WithAge(standing)}";
         Standing[] failing = [.. all.Where(s => s.Misses && s != standing)];
         return first + limit + (failing.Length == 0 ? "" : $" Do not roll out {Names(failing)}.");
     }
@@ -77,8 +77,16 @@ internal static class Headline
             : $"{(subject.Misses ? " of" : ", enough for")} the planned {NumberFormat.Count(subject.Need)}";
         Standing? baseline = IsBaseline(subject) ? null : all.FirstOrDefault(s => IsBaseline(s) && s.Tps > 0);
         string compared = baseline is null ? "" : $", {Compared(subject.Tps / baseline.Tps)} the baseline";
-        return $"{name} sustains about {LoadWords.About(subject.Tps)} TPS{planned}{compared}.";
+        return $"{name} sustains about {LoadWords.About(subject.Tps)} TPS{planned}{compared}.{WithAge(subject)}";
     }
+
+    /// <summary>A sentence with a space before it; empty if the highest load does not fall with the age of the ledger.</summary>
+    private static string WithAge(Standing subject) => subject.Aged switch
+    {
+        null => "",
+        { Tps: <= 0 } aged => $" That is for a new ledger: {aged.When}, its state is too large for any load.",
+        var aged => $" That is for a new ledger, and falls to about {LoadWords.About(aged.Tps)} TPS {aged.When}.",
+    };
 
     private static string Compared(double ratio) => ratio switch
     {

@@ -17,10 +17,12 @@ internal static class Remedies
         Ground.LittleMemory { Fullest: var full } =>
             [new($"Memory of {CapacityWords.Role(full.Role)} containers", NumberFormat.Bytes(full.Limit),
                 NumberFormat.Bytes(Enough(full.Peak)))],
-        Ground.LowEndBelow low =>
-            [new("Margin", $"the low end is {NumberFormat.Short(low.Low)} TPS", $"the design that {ProgramName.Text} plan recommends")],
+        Ground.LowEndBelow low => [MoreMargin($"the low end is {NumberFormat.Short(low.Low)} TPS")],
+        Ground.AgedLowEndBelow low => [MoreMargin($"the low end is {NumberFormat.Short(low.Low)} TPS {low.When}")],
         _ => [],
     });
+
+    private static PlanChange MoreMargin(string now) => new("Margin", now, $"the design that {ProgramName.Text} plan recommends");
 
     private static double Enough(double bytes) => bytes / PlanRules.Default.UtilisationMax;
 

@@ -1,4 +1,5 @@
 using Aurigraph.Capacity.Study;
+using Aurigraph.Reports.Capacity.Judgement;
 using Aurigraph.Reports.Capacity.Wording;
 
 namespace Aurigraph.Reports.Capacity.Decision;
@@ -13,6 +14,9 @@ internal sealed record Standing(string Name, double Need, double Tps)
     /// <summary>Whether the figure comes from formulas alone.</summary>
     public bool IsCalculated { get; init; }
 
+    /// <summary>What it sustains at its horizon; null if that is as much.</summary>
+    public AgedLimit? Aged { get; init; }
+
     public string Label => ScenarioLabel.Long(Name);
 
     public bool Misses => Tps <= 0 || Tps < Need;
@@ -20,7 +24,10 @@ internal sealed record Standing(string Name, double Need, double Tps)
     /// <summary>The scenarios of a study of which anything is known, the finished ones first.</summary>
     public static IReadOnlyList<Standing> Of(CapacityStudy study) =>
     [
-        .. study.Scenarios.Select(s => new Standing(s.Name, s.Experiment.Workload.PeakRate, StudyView.Sustained(s))),
+        .. study.Scenarios.Select(s => new Standing(s.Name, s.Experiment.Workload.PeakRate, StudyView.Sustained(s))
+        {
+            Aged = AgedLimit.Of(s),
+        }),
         .. study.Unfinished.Where(s => s.Knee is not null).Select(s =>
             new Standing(s.Experiment.Name, s.Experiment.Workload.PeakRate, s.Knee!.Tps)
             {

@@ -32,6 +32,8 @@ internal sealed record GoDecision(GoVerdict Verdict, IReadOnlyList<Ground> Groun
     {
         if (scenario.Likely is { } likely && likely.Low < need)
             yield return new Ground.LowEndBelow(likely.Low);
+        else if (AgedLimit.Of(scenario) is { Likely.Low: var low } aged && low < need && need <= aged.Tps)
+            yield return new Ground.AgedLowEndBelow(low, aged.When);
         if (fullest is not null && Headroom(fullest) < HeadroomMin)
             yield return new Ground.LittleMemory(fullest, Math.Max(0, Headroom(fullest)));
         if (scenario.Ceilings.FirstOrDefault(c => !c.BoundsCommits && c.Tps < need) is { } slowest)

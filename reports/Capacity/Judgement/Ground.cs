@@ -13,6 +13,9 @@ internal abstract record Ground
 
     public sealed record LowEndBelow(double Low) : Ground;
 
+    /// <summary>The planned load lasts for the horizon, but a likely error would end it earlier.</summary>
+    public sealed record AgedLowEndBelow(double Low, string When) : Ground;
+
     public sealed record LittleMemory(RoleMemory Fullest, double FreeShare) : Ground;
 
     public sealed record FallsBehind(string Where, double Followed) : Ground;

@@ -3,6 +3,7 @@ using Aurigraph.Capacity.Claims;
 using Aurigraph.Capacity.Draws;
 using Aurigraph.Capacity.Horizons;
 using Aurigraph.Capacity.Study;
+using Aurigraph.Experiment;
 using Aurigraph.Reports.Capacity.Judgement;
 using Aurigraph.Reports.Capacity.Live;
 using Aurigraph.Reports.Capacity.Wording;
@@ -175,7 +176,20 @@ internal static class CapacityTables
             [new("Scenario", ColumnKind.Head), new(isAge ? "age of the ledger" : curves[0].Curve.InputLabel, ColumnKind.Number),
              new(curves[0].Curve.OutputLabel, ColumnKind.Strong)],
             [.. curves.SelectMany(c => c.Curve.Points.Select(p =>
-                new[] { c.Scenario.Label, Input(p.X), p.Y is { } y ? NumberFormat.Short(y) : "nothing" })).Take(4 * RowsMax)]);
+                new[] { c.Scenario.Label, Input(p.X), p.Y is { } y ? NumberFormat.Short(y) : "nothing" })).Take(4 * RowsMax)])
+        {
+            Note = isAge ? string.Join(' ', curves.Select(c => Growth(c.Scenario, c.Curve))) : "",
+        };
+    }
+
+    /// <summary>Says how a scenario's state has grown at the end of its curve against the age.</summary>
+    private static string Growth(ScenarioView scenario, CapacityCurve curve)
+    {
+        (double tps, double seconds) = (curve.Level ?? 0, TimeSpan.FromDays(curve.Points[^1].X).TotalSeconds);
+        string state = RecordLoad.Of(new Ageing(scenario.Capacity.Experiment, tps).At(seconds)) is { } records
+            ? $"has {NumberFormat.Short(records.Count)} records, which take {NumberFormat.Bytes(records.StoredBytes)}"
+            : "has more accounts";
+        return $"After {NumberFormat.Span(seconds)} at {NumberFormat.Short(tps)} TPS, {scenario.Label} {state}.";
     }
 
     /// <summary>The verdict as text.</summary>

@@ -1,6 +1,7 @@
 using Aurigraph.Capacity.Horizons;
 using Aurigraph.Capacity.Planning;
 using Aurigraph.Capacity.Study;
+using Aurigraph.Experiment;
 using Aurigraph.Reports.Capacity.Decision;
 using Aurigraph.Reports.Capacity.Wording;
 using Aurigraph.Reports.Tables;
@@ -92,7 +93,12 @@ internal static class DecisionTables
          new("Recovers from a restart at", ColumnKind.Number),
          .. HasRetries(view) ? [new TableColumn("Lasting overload by retries")] : Array.Empty<TableColumn>()],
         [.. view.WithKnee.Select(s => EnduranceRow(s, HasRetries(view)))])
-    { Note = "Only archives keep growing. A validator trims its log, and every node overwrites old balances." };
+    {
+        Note = (CreatesRecords(view) ? "Archives and records keep growing. " : "Only archives keep growing. ")
+            + "A validator trims its log, and every node overwrites old balances.",
+    };
+
+    private static bool CreatesRecords(StudyView view) => view.Scenarios.Any(s => RecordLoad.CreatedBy(s.Capacity.Experiment) > 0);
 
     private static bool HasRetries(StudyView view) => view.Scenarios.Any(s => s.Capacity.RetryOverload is not null);
 

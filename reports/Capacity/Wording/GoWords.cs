@@ -30,6 +30,8 @@ internal static class GoWords
             Ground.SearchEnded g => $"if a search above {NumberFormat.Short(g.Highest)} confirms it",
             Ground.LowEndBelow g =>
                 $"if a measurement confirms the prediction: the likely range begins at {NumberFormat.Short(g.Low)}, below the {planned}",
+            Ground.AgedLowEndBelow g => $"if a measurement with a large state confirms the prediction: {g.When}, the likely range "
+                + $"begins at {NumberFormat.Short(g.Low)}, below the {planned}",
             Ground.LittleMemory g =>
                 $"if {CapacityWords.Role(g.Fullest.Role)} containers get more memory: {NumberFormat.Percent(g.FreeShare)} free",
             Ground.FallsBehind g => $"if nodes may fall ever further behind: {g.Where} follows at most {NumberFormat.Short(g.Followed)}",

@@ -47,7 +47,11 @@ public sealed class GrowingRecordsTests : IDisposable
         Assert.InRange((double)horizon["holdsForSeconds"]!, 600, 3 * 3_600);
         string page = await File.ReadAllTextAsync(_folder["study/report.html"]);
         Assert.Contains("no longer sustains 100 TPS after", page, StringComparison.Ordinal);
-        Assert.Contains("| registry | 365 days |", await File.ReadAllTextAsync(_folder["study/report.md"]), StringComparison.Ordinal);
+        string text = await File.ReadAllTextAsync(_folder["study/report.md"]);
+        Assert.Matches(@"That is for a new ledger, and falls to about \d\d? TPS after 365 days\.$", text.Split('\n')[0]);
+        Assert.Contains("| registry | 365 days |", text, StringComparison.Ordinal);
+        Assert.Contains("After 365 days at 100 TPS, registry has 315M records, which take 320.4 GB.", text, StringComparison.Ordinal);
+        Assert.Contains("Archives and records keep growing.", text, StringComparison.Ordinal);
     }
 
     [Theory]

@@ -145,6 +145,25 @@ public sealed class DecisionTests
         Assert.Contains("The disk of slim-container-1 is full after 10 days.", DecisionTables.Endurance(View(study)).Rows[0]);
     }
 
+    [Theory]
+    [InlineData(1.2, true)]
+    [InlineData(1.45, false)]
+    public void A_ledger_that_slows_down_with_age_needs_its_margin_at_the_horizon_too(double agedOverNeed, bool isDoubtful)
+    {
+        ScenarioCapacity plan = SampleStudies.Options.Scenarios[0];
+        (double need, double young) = (plan.Experiment.Workload.PeakRate, plan.Knee!.Mid);
+        var curve = new CapacityCurve
+        {
+            Name = Ageing.CurveName, InputLabel = "", OutputLabel = "", Points = [new(2, agedOverNeed * need)], Fit = null,
+        };
+        plan = plan with { Curves = [curve], Horizon = SampleDecisions.Horizon with { Ends = [] }, Likely = new(0.75 * young, young) };
+        StudyView view = View(SampleStudies.Options with { Scenarios = [plan] });
+
+        Assert.Matches(@"That is for a new ledger, and falls to about [\d,]+ TPS after 2 days\.$", Headline.Of(view));
+        Assert.Equal(isDoubtful, GoDecision.Of(plan, null).Grounds.OfType<Ground.AgedLowEndBelow>().Any());
+        Assert.Equal(isDoubtful, FirstScreen.Of(view).Caveat.Contains("after 2 days may be", StringComparison.Ordinal));
+    }
+
     [Fact]
     public void Names_stay_text_on_both_pages()
     {
