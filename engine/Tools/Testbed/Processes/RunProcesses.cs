@@ -12,6 +12,9 @@ namespace Aurigraph.Testbed.Processes;
 /// node. None runs yet.</summary>
 internal sealed class RunProcesses
 {
+    /// <summary>A guess of the slowest pace at which all nodes of a machine together write the records of a set-up.</summary>
+    private const double SetUpBytesPerSecond = 10e6;
+
     /// <summary>Time for a node to start, for every eight nodes that start on one core at the same time.</summary>
     private static readonly TimeSpan StartTime = TimeSpan.FromSeconds(90);
 
@@ -32,6 +35,15 @@ internal sealed class RunProcesses
     public IReadOnlyList<string> Logs => [.. _logs.Where(File.Exists)];
 
     private RunFolder Folder { get; }
+
+    /// <summary>How long a node may take to come up, while all others start too.</summary>
+    internal static TimeSpan StartTimeoutOf(ExperimentDefinition experiment)
+    {
+        NodeId[] nodes = [.. experiment.Deployment.AllNodes];
+        double setUpBytes = (double)experiment.SetUp.RecordBytes * nodes.Count(node => node.Role != NodeRole.Slim);
+        return (StartTime * Math.Max(1, nodes.Length / (8.0 * Environment.ProcessorCount)))
+            + TimeSpan.FromSeconds(Math.Min(setUpBytes / SetUpBytesPerSecond, TimeSpan.SecondsPerDay));
+    }
 
     private OwnProcess Own(LiveRunOptions options, IReadOnlyList<NodeId> nodes) => new(new NodeHostOptions
     {
@@ -66,7 +78,7 @@ internal sealed class RunProcesses
                 ],
             },
             LogFile = Folder.LogOf(name),
-            StartTimeout = StartTime * Math.Max(1, options.Experiment.Deployment.AllNodes.Count() / (8.0 * Environment.ProcessorCount)),
+            StartTimeout = StartTimeoutOf(options.Experiment),
             Processors = options.Experiment.Live.EmulateHardware ? container.WholeCores : null,
             MemoryLimit = container.Memory,
             Launched = process => Enter(budgets, container, process),
