@@ -1,3 +1,4 @@
+using System.Buffers;
 using System.Buffers.Binary;
 using System.Globalization;
 
@@ -51,11 +52,7 @@ internal sealed unsafe class RocksReads : IKeyValueImage
         ObjectDisposedException.ThrowIf(_closed, this);
         nint pinned = RocksLibrary.Get(_database, _options, key, (nuint)key.Length, out nint error);
         Check(error);
-        if (pinned == 0)
-            return null;
-        byte[] value = new ReadOnlySpan<byte>(RocksLibrary.ValueOf(pinned, out nuint length), checked((int)length)).ToArray();
-        RocksLibrary.Unpin(pinned);
-        return value;
+        return TakeValue(pinned);
     }
 
     /// <inheritdoc/>
@@ -119,9 +116,13 @@ internal sealed unsafe class RocksReads : IKeyValueImage
     /// <inheritdoc cref="IKeyValueDatabase.ReadValues"/>
     public LookupCost ReadValues(ReadOnlySpan<byte[]> keys, Span<byte[]?> values)
     {
+        ObjectDisposedException.ThrowIf(_closed, this);
         ResetCounts();
-        for (int i = 0; i < keys.Length; i++)
-            values[i] = Get(keys[i]);
+        for (int at = 0; at < keys.Length; at += KeysAtOnce)
+        {
+            int count = Math.Min(KeysAtOnce, keys.Length - at);
+            ReadTogether(keys.Slice(at, count), values.Slice(at, count));
+        }
         return CostSoFar();
     }
 
@@ -151,19 +152,62 @@ internal sealed unsafe class RocksReads : IKeyValueImage
             values[i] = errors[i] = 0;
         }
         RocksLibrary.GetMany(_database, _options, _family, (nuint)numbers.Length, keys, lengths, values, errors, isSorted: 1);
-        nint error = 0;
         for (int i = 0; i < numbers.Length; i++)
         {
             numbers[i] = values[i] == 0 ? absent : BinaryPrimitives.ReadInt64LittleEndian(
                 new ReadOnlySpan<byte>(RocksLibrary.ValueOf(values[i], out _), sizeof(long)));
             if (values[i] != 0)
                 RocksLibrary.Unpin(values[i]);
-            if (errors[i] != 0 && error != 0)
-                RocksLibrary.Free(errors[i]);
-            else if (errors[i] != 0)
-                error = errors[i];
         }
-        Check(error);
+        CheckAll(new ReadOnlySpan<nint>(errors, numbers.Length));
+    }
+
+    private void ReadTogether(ReadOnlySpan<byte[]> rows, Span<byte[]?> found)
+    {
+        var joined = new ArrayBufferWriter<byte>();
+        foreach (byte[] row in rows)
+            joined.Write(row);
+        byte** keys = stackalloc byte*[rows.Length];
+        nuint* lengths = stackalloc nuint[rows.Length];
+        nint* values = stackalloc nint[rows.Length];
+        nint* errors = stackalloc nint[rows.Length];
+        fixed (byte* first = joined.WrittenSpan)
+        {
+            for (int i = 0, at = 0; i < rows.Length; at += rows[i++].Length)
+            {
+                keys[i] = first + at;
+                lengths[i] = (nuint)rows[i].Length;
+                values[i] = errors[i] = 0;
+            }
+            RocksLibrary.GetMany(_database, _options, _family, (nuint)rows.Length, keys, lengths, values, errors, isSorted: 0);
+        }
+        for (int i = 0; i < rows.Length; i++)
+            found[i] = TakeValue(values[i]);
+        CheckAll(new ReadOnlySpan<nint>(errors, rows.Length));
+    }
+
+    /// <summary>Copies and releases a value; null for 0, which stands for a key that does not exist.</summary>
+    private static byte[]? TakeValue(nint pinned)
+    {
+        if (pinned == 0)
+            return null;
+        byte[] value = new ReadOnlySpan<byte>(RocksLibrary.ValueOf(pinned, out nuint length), checked((int)length)).ToArray();
+        RocksLibrary.Unpin(pinned);
+        return value;
+    }
+
+    /// <summary>Reports the first of some errors, and frees the others.</summary>
+    private void CheckAll(ReadOnlySpan<nint> errors)
+    {
+        nint first = 0;
+        foreach (nint error in errors)
+        {
+            if (first == 0)
+                first = error;
+            else if (error != 0)
+                RocksLibrary.Free(error);
+        }
+        Check(first);
     }
 
     private void Check(nint error)

@@ -54,7 +54,8 @@ internal sealed class DatabaseRecords : IRecordStore
     {
         if (Interlocked.Exchange(ref _prepared, value: null) is not var (keys, values))
             return;
-        for (int i = 0; i < keys.Count; i++)
+        // A write buffer finds the place of a key faster if it follows the one before.
+        foreach (int i in Enumerable.Range(0, keys.Count).OrderBy(place => keys[place], StringComparer.Ordinal))
         {
             if (values[i] is { } value)
                 Database.Put(RecordKey.Of(_generation, keys[i]), value);
