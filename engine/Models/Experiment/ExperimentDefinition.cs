@@ -161,7 +161,8 @@ public sealed record ExperimentDefinition
     /// <summary>What projections assume about the records of the user's own application, as whole sentences; null if it has none.</summary>
     public string? RecordsCaveat() => OwnApplication() is null || RecordLoad.Of(this) is not { } load ? null
         : $"Projections estimate the records from the keys and the data of sampled calls: {load.Describe()}. They do not execute the "
-            + "calls, so they miss deletions and values that are larger than their call. Check with `run --live`.";
+            + "calls, so they miss deletions and values that are larger than their call. If your code writes more than this, describe "
+            + "the load as a `workload.mix` with records.";
 
     /// <summary>The protocol version that the network must use before it takes the calls of the load.</summary>
     public int VersionForCalls() => PeerVersions.ForCalls(RecordLimits().HasRecords);

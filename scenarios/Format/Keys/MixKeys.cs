@@ -49,7 +49,7 @@ internal static class MixKeys
         "Size of the value of each of these records.") { IsRequired = true };
 
     public static readonly Key<KeyValues> Records = new("records",
-        new GroupShape("the records of a kind", RecordReads, RecordChanges, RecordCreates, RecordSize) { Flow = true },
+        new GroupShape("a kind's use of records", RecordReads, RecordChanges, RecordCreates, RecordSize) { Flow = true },
         "The records that it uses, in addition to its accounts.") { DefaultNote = "none" };
 
     public static readonly Key<IReadOnlyList<ListItem<KeyValues>>> Mix = new("mix",

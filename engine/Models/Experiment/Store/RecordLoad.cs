@@ -51,8 +51,9 @@ public sealed record RecordLoad(double Count, double RowBytes, double Reads, dou
     }
 
     /// <summary>The load as a clause.</summary>
-    public string Describe() => $"the ledger has {NumberFormat.Short(Count)} records of {NumberFormat.Bytes(RowBytes)}, and a transaction "
-        + $"reads {NumberFormat.Number(Reads)}, changes {NumberFormat.Number(Changes)} and creates {NumberFormat.Number(Creates)} of them";
+    public string Describe() => $"the ledger has {NumberFormat.Short(Count)} records of {NumberFormat.Bytes(RowBytes)} with their keys, "
+        + $"and a transaction reads {NumberFormat.Number(Reads)}, changes {NumberFormat.Number(Changes)} and creates "
+        + $"{NumberFormat.Number(Creates)} of them";
 
     private static double? MeanRowBytes(TransactionMix mix, Func<RecordUse, double> weight) =>
         mix.Mean(kind => weight(kind.Records)) is > 0 and double all
