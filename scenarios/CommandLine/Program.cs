@@ -57,7 +57,7 @@ public static class Program
 
     /// <summary>Whether the process is a node, or offers its machine for nodes.</summary>
     private static bool StartsNodes(string[] arguments) =>
-        arguments is ["node", _, _, ..] || (arguments is ["worker", ..] && arguments.Contains("--host"));
+        arguments is ["node", _, _, ..] || (arguments is ["worker", ..] && arguments.Contains("--as-host"));
 
     private static int Invoke(string[] arguments)
     {
