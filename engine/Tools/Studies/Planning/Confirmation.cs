@@ -16,6 +16,9 @@ internal sealed class Confirmation(PlanStudy study, IProbeRunner? runner)
     /// <summary>The designs that failed, in order. Read it only while no search runs.</summary>
     public IReadOnlyList<Plan> Failed => _failed;
 
+    private static string Stress => FormattableString.Invariant(
+        $"with {SearchConstants.SlowerCores - 1:0 %} more CPU time and limits {1 - SearchConstants.TighterFinality:0 %} tighter");
+
     private PlanRules Rules => study.Planner.Rules;
 
     /// <summary>Returns the first design that is confirmed, or else the last that was tried; null if the search has none. A design
@@ -68,7 +71,7 @@ internal sealed class Confirmation(PlanStudy study, IProbeRunner? runner)
             return whole;
         DesignTrial stressed = await StressAsync(probes, plan, design).ConfigureAwait(false);
         if (!stressed.IsConfirmed)
-            return stressed with { Failure = $"with 15 % more CPU time and limits 5 % tighter, {stressed.Failure}" };
+            return stressed with { Failure = $"{Stress}, {stressed.Failure}" };
         // Losses that stay within the utilisation on slower cores need not run again on the stated ones.
         DesignTrial withLosses = stressed.Within(Rules.UtilisationMax).IsConfirmed ? whole with { Losses = stressed.Losses }
             : (await whole.WithLossesAsync(probes, plan.Target, Rules).ConfigureAwait(false)).Within(Rules.UtilisationMax);

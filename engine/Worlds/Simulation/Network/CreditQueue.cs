@@ -11,9 +11,6 @@ internal struct CreditQueue()
     private long _head;
     private long _tail;
 
-    /// <summary>When the first credit arrives; <see cref="VirtualTime.Never"/> when there is none.</summary>
-    internal readonly VirtualTime FirstAt => _head == _tail ? VirtualTime.Never : this[_head].At;
-
     /// <summary>Bytes of all credits in the queue.</summary>
     internal long Bytes { get; private set; }
 
