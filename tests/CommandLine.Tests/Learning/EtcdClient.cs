@@ -1,3 +1,4 @@
+using System.Buffers;
 using System.Buffers.Binary;
 using System.Net;
 using System.Net.Http;
@@ -39,10 +40,10 @@ internal sealed class EtcdClient(string at) : IDisposable
     {
         const int Operations = 2, Put = 2; // The fields `success` of TxnRequest, and `request_put` of RequestOp.
         byte[] valueField = Field(2, value);
-        using var message = new MemoryStream();
+        var message = new ArrayBufferWriter<byte>();
         foreach (int key in keys)
             message.Write(Field(Operations, Field(Put, [.. Field(1, Encoding.ASCII.GetBytes($"{key:x16}")), .. valueField])));
-        return CallAsync(_transaction, message.ToArray());
+        return CallAsync(_transaction, message.WrittenSpan.ToArray());
     }
 
     /// <summary>A request that the member answers without any work.</summary>

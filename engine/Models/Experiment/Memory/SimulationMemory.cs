@@ -3,7 +3,7 @@ using Aurigraph.Units;
 namespace Aurigraph.Experiment;
 
 /// <summary>Estimates the memory that a simulation takes on the machine that runs it. The factors for nodes and connections are measured,
-/// the others are estimates; see docs/guide/scenarios.md.</summary>
+/// the others are estimates; see docs/reference/limits.md.</summary>
 public static class SimulationMemory
 {
     /// <summary>Bytes of the program itself. All runs in a process share them.</summary>

@@ -3,7 +3,8 @@ using System.Runtime;
 namespace Aurigraph.Live.Warming;
 
 /// <summary>Says when a new process has done most of its compiling. Until then, its nodes take part in the network but are not ready,
-/// because the transactions of clients would wait behind the compiler. Thread-safe.</summary>
+/// because the transactions of clients would wait behind the compiler. Thread-safe.
+/// <para>Neither a start-up profile nor a lower priority for the compiler makes the first seconds faster.</para></summary>
 internal static class WarmUp
 {
     /// <summary>The cause that a node gives while it is not ready.</summary>
