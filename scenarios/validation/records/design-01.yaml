@@ -2,29 +2,29 @@ schema: aurigraph.sim/1
 name: design-01
 seed: 1
 warmup: 20s
-duration: 25s
+duration: 50s
 drain: 0s
 deployment:
   hosts: []
   containers:
-    - { role: validator, count: 3, nodes: 1, cores: 2, memory: 1GB }
+    - { role: validator, count: 1, nodes: 1, cores: 2, memory: 1GB }
     - { role: business, count: 1, nodes: 1, cores: 2, memory: 1GB }
 network: { nic: 25Gbps, default: { latency: 10us }, local: { latency: 10us, bandwidth: 25Gbps } }
-consensus: { electionTimeout: 2s, heartbeat: 50ms, dissemination: leader }
-batching: { maxDelay: 39ms, maxTransactions: 200 }
+consensus: { electionTimeout: 2s, heartbeat: 100ms, dissemination: leader }
+batching: { maxDelay: 43ms, maxTransactions: 200 }
 storage: { state: memory, cache: 8MB, writeBuffer: 8MB }
 crypto: { scheme: none }
-costs: { base: costs.yaml, diskBandwidth: 11.14MB/s, diskReadIops: 2340/s }
+costs: { base: costs.yaml, diskBandwidth: 12.56MB/s, diskReadIops: 1326/s }
 runtime: { start: cold }
 workload:
   client: { protocol: driver }
-  transactionSize: 128B
+  transactionSize: 250B
   accounts: { count: 30000, skew: { zipf: 0.99 } }
-  stages: [ { rate: 15360/s, for: rest } ]
-  records: { existing: 4112 }
+  stages: [ { rate: 26160/s, for: rest } ]
+  records: { existing: 4173 }
   mix:
-    - { name: reads, share: 95%, writes: 0, records: { reads: 1, size: 4000B } }
-    - { name: changes, share: 5%, writes: 0, records: { changes: 1, size: 4000B } }
+    - { name: reads, share: 50%, writes: 0, records: { reads: 1, size: 1000B } }
+    - { name: changes, share: 50%, writes: 0, records: { changes: 1, size: 1000B } }
 node: { applyParallelism: 1 }
 live: { emulateHardware: true }
 mempool: { maxTransactions: 1K }

@@ -2,28 +2,28 @@ schema: aurigraph.sim/1
 name: design-02
 seed: 2
 warmup: 20s
-duration: 25s
+duration: 50s
 drain: 0s
 deployment:
   hosts: []
   containers:
-    - { role: validator, count: 1, nodes: 1, cores: 2, memory: 1GB }
+    - { role: validator, count: 3, nodes: 1, cores: 2, memory: 1GB }
     - { role: business, count: 1, nodes: 1, cores: 2, memory: 1GB }
 network: { nic: 25Gbps, default: { latency: 10us }, local: { latency: 10us, bandwidth: 25Gbps } }
 consensus: { electionTimeout: 2s, heartbeat: 200ms, dissemination: parallel }
-batching: { maxDelay: 31ms, maxTransactions: 200 }
+batching: { maxDelay: 47ms, maxTransactions: 200 }
 storage: { state: memory, cache: 16MB, writeBuffer: 8MB }
 crypto: { scheme: none }
-costs: { base: costs.yaml, diskBandwidth: 6.01MB/s, diskReadIops: 1208/s }
+costs: { base: costs.yaml, diskBandwidth: 8.04MB/s, diskReadIops: 2208/s }
 runtime: { start: cold }
 workload:
   client: { protocol: driver }
-  transactionSize: 250B
+  transactionSize: 128B
   accounts: { count: 30000 }
-  stages: [ { rate: 2281/s, for: rest } ]
-  records: { existing: 11770 }
+  stages: [ { rate: 3540/s, for: rest } ]
+  records: { existing: 211512 }
   mix:
-    - { name: changes, share: 100%, writes: 0, records: { changes: 1, size: 1000B } }
+    - { name: changes, share: 100%, writes: 0, records: { changes: 1, size: 200B } }
 node: { applyParallelism: 1 }
 live: { emulateHardware: true }
 mempool: { maxTransactions: 1K }

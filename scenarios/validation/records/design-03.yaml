@@ -2,29 +2,29 @@ schema: aurigraph.sim/1
 name: design-03
 seed: 3
 warmup: 20s
-duration: 25s
+duration: 50s
 drain: 0s
 deployment:
   hosts: []
   containers:
-    - { role: validator, count: 3, nodes: 1, cores: 2, memory: 1GB }
+    - { role: validator, count: 1, nodes: 1, cores: 2, memory: 1GB }
     - { role: business, count: 1, nodes: 1, cores: 2, memory: 1GB }
 network: { nic: 25Gbps, default: { latency: 10us }, local: { latency: 10us, bandwidth: 25Gbps } }
-consensus: { electionTimeout: 2s, heartbeat: 100ms, dissemination: parallel }
-batching: { maxDelay: 56ms, maxTransactions: 200 }
-storage: { state: memory, cache: 8MB, writeBuffer: 8MB }
+consensus: { electionTimeout: 2s, heartbeat: 50ms, dissemination: leader }
+batching: { maxDelay: 34ms, maxTransactions: 200 }
+storage: { state: memory, cache: 16MB, writeBuffer: 8MB }
 crypto: { scheme: none }
-costs: { base: costs.yaml, diskBandwidth: 9.13MB/s, diskReadIops: 1675/s }
+costs: { base: costs.yaml, diskBandwidth: 11.28MB/s, diskReadIops: 2721/s }
 runtime: { start: cold }
 workload:
   client: { protocol: driver }
   transactionSize: 128B
   accounts: { count: 30000 }
-  stages: [ { rate: 7240/s, for: rest } ]
-  records: { existing: 42893 }
+  stages: [ { rate: 4767/s, for: rest } ]
+  records: { existing: 16821 }
   mix:
-    - { name: reads, share: 50%, writes: 0, records: { reads: 1, size: 200B } }
-    - { name: changes, share: 50%, writes: 0, records: { changes: 1, size: 200B } }
+    - { name: reads, share: 10%, writes: 0, records: { reads: 1, size: 1000B } }
+    - { name: creates, share: 90%, writes: 0, records: { creates: 1, size: 1000B } }
 node: { applyParallelism: 1 }
 live: { emulateHardware: true }
 mempool: { maxTransactions: 1K }

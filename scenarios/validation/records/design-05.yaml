@@ -2,7 +2,7 @@ schema: aurigraph.sim/1
 name: design-05
 seed: 5
 warmup: 20s
-duration: 25s
+duration: 50s
 drain: 0s
 deployment:
   hosts: []
@@ -10,22 +10,21 @@ deployment:
     - { role: validator, count: 3, nodes: 1, cores: 2, memory: 1GB }
     - { role: business, count: 1, nodes: 1, cores: 2, memory: 1GB }
 network: { nic: 25Gbps, default: { latency: 10us }, local: { latency: 10us, bandwidth: 25Gbps } }
-consensus: { electionTimeout: 2s, heartbeat: 100ms, dissemination: parallel }
-batching: { maxDelay: 34ms, maxTransactions: 200 }
+consensus: { electionTimeout: 2s, heartbeat: 100ms, dissemination: leader }
+batching: { maxDelay: 26ms, maxTransactions: 200 }
 storage: { state: memory, cache: 16MB, writeBuffer: 8MB }
 crypto: { scheme: none }
-costs: { base: costs.yaml, diskBandwidth: 7.59MB/s, diskReadIops: 2803/s }
+costs: { base: costs.yaml, diskBandwidth: 6.75MB/s, diskReadIops: 1674/s }
 runtime: { start: cold }
 workload:
   client: { protocol: driver }
-  transactionSize: 128B
-  accounts: { count: 30000 }
-  stages: [ { rate: 3439/s, for: rest } ]
-  records: { existing: 728409 }
+  transactionSize: 250B
+  accounts: { count: 30000, skew: { zipf: 0.99 } }
+  stages: [ { rate: 3751/s, for: rest } ]
+  records: { existing: 51616 }
   mix:
-    - { name: reads, share: 40%, writes: 0, records: { reads: 1, size: 200B } }
-    - { name: changes, share: 30%, writes: 0, records: { changes: 1, size: 200B } }
-    - { name: creates, share: 30%, writes: 0, records: { creates: 1, size: 200B } }
+    - { name: reads, share: 95%, writes: 0, records: { reads: 1, size: 4000B } }
+    - { name: changes, share: 5%, writes: 0, records: { changes: 1, size: 4000B } }
 node: { applyParallelism: 1 }
 live: { emulateHardware: true }
 mempool: { maxTransactions: 1K }

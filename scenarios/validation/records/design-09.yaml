@@ -2,30 +2,28 @@ schema: aurigraph.sim/1
 name: design-09
 seed: 9
 warmup: 20s
-duration: 25s
+duration: 50s
 drain: 0s
 deployment:
   hosts: []
   containers:
-    - { role: validator, count: 3, nodes: 1, cores: 2, memory: 1GB }
+    - { role: validator, count: 1, nodes: 1, cores: 2, memory: 1GB }
     - { role: business, count: 1, nodes: 1, cores: 2, memory: 1GB }
 network: { nic: 25Gbps, default: { latency: 10us }, local: { latency: 10us, bandwidth: 25Gbps } }
-consensus: { electionTimeout: 2s, heartbeat: 100ms, dissemination: parallel }
-batching: { maxDelay: 34ms, maxTransactions: 200 }
-storage: { state: memory, cache: 8MB, writeBuffer: 8MB }
+consensus: { electionTimeout: 2s, heartbeat: 50ms, dissemination: parallel }
+batching: { maxDelay: 37ms, maxTransactions: 200 }
+storage: { state: memory, cache: 16MB, writeBuffer: 8MB }
 crypto: { scheme: none }
-costs: { base: costs.yaml, diskBandwidth: 15.96MB/s, diskReadIops: 1994/s }
+costs: { base: costs.yaml, diskBandwidth: 12.77MB/s, diskReadIops: 1612/s }
 runtime: { start: cold }
 workload:
   client: { protocol: driver }
   transactionSize: 128B
   accounts: { count: 30000 }
-  stages: [ { rate: 3789/s, for: rest } ]
-  records: { existing: 34480 }
+  stages: [ { rate: 2308/s, for: rest } ]
+  records: { existing: 32625 }
   mix:
-    - { name: reads, share: 40%, writes: 0, records: { reads: 1, size: 1000B } }
-    - { name: changes, share: 30%, writes: 0, records: { changes: 1, size: 1000B } }
-    - { name: creates, share: 30%, writes: 0, records: { creates: 1, size: 1000B } }
+    - { name: changes, share: 100%, writes: 0, records: { changes: 1, size: 1000B } }
 node: { applyParallelism: 1 }
 live: { emulateHardware: true }
 mempool: { maxTransactions: 1K }

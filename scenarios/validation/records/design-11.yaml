@@ -2,29 +2,29 @@ schema: aurigraph.sim/1
 name: design-11
 seed: 11
 warmup: 20s
-duration: 25s
+duration: 50s
 drain: 0s
 deployment:
   hosts: []
   containers:
-    - { role: validator, count: 3, nodes: 1, cores: 2, memory: 1GB }
+    - { role: validator, count: 1, nodes: 1, cores: 2, memory: 1GB }
     - { role: business, count: 1, nodes: 1, cores: 2, memory: 1GB }
 network: { nic: 25Gbps, default: { latency: 10us }, local: { latency: 10us, bandwidth: 25Gbps } }
-consensus: { electionTimeout: 2s, heartbeat: 200ms, dissemination: leader }
-batching: { maxDelay: 30ms, maxTransactions: 200 }
-storage: { state: memory, cache: 16MB, writeBuffer: 8MB }
+consensus: { electionTimeout: 2s, heartbeat: 50ms, dissemination: parallel }
+batching: { maxDelay: 43ms, maxTransactions: 200 }
+storage: { state: memory, cache: 8MB, writeBuffer: 8MB }
 crypto: { scheme: none }
-costs: { base: costs.yaml, diskBandwidth: 11.1MB/s, diskReadIops: 1296/s }
+costs: { base: costs.yaml, diskBandwidth: 6.68MB/s, diskReadIops: 1247/s }
 runtime: { start: cold }
 workload:
   client: { protocol: driver }
-  transactionSize: 128B
+  transactionSize: 250B
   accounts: { count: 30000 }
-  stages: [ { rate: 7920/s, for: rest } ]
-  records: { existing: 983781 }
+  stages: [ { rate: 4311/s, for: rest } ]
+  records: { existing: 2674 }
   mix:
-    - { name: reads, share: 10%, writes: 0, records: { reads: 1, size: 200B } }
-    - { name: creates, share: 90%, writes: 0, records: { creates: 1, size: 200B } }
+    - { name: reads, share: 95%, writes: 0, records: { reads: 1, size: 4000B } }
+    - { name: changes, share: 5%, writes: 0, records: { changes: 1, size: 4000B } }
 node: { applyParallelism: 1 }
 live: { emulateHardware: true }
 mempool: { maxTransactions: 1K }
