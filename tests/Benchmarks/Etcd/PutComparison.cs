@@ -20,12 +20,13 @@ internal static class PutComparison
             double? ratio = node?.PerSecond / etcd?.PerSecond;
             if (ratio is not null)
                 ratios.Add(ratio.Value);
-            Console.WriteLine(
-                $"| {round} | {node?.PerSecond:#,0} | {node?.PerEntry:0.0} | {etcd?.PerSecond:#,0} | {etcd?.PerEntry:0.0} | {ratio:0.00} |");
+            Console.WriteLine($"| {round} | {Cells(node)} | {Cells(etcd)} | {ratio:0.00} |");
         }
         if (ratios.Count > 0)
             Console.WriteLine($"The median ratio is {ratios.Median():0.00}.");
     }
+
+    private static string Cells(PutFigures? side) => FormattableString.Invariant($"{side?.PerSecond:#,0} | {side?.PerEntry:0.0}");
 
     private static async Task<PutFigures?> TurnAsync(
         EtcdSettings settings, string side, Func<string, ICluster> start, CancellationToken stop)

@@ -2,7 +2,7 @@ using Aurigraph.Applications;
 
 namespace Aurigraph.CommandLine.Tests.Hosting;
 
-/// <summary>Follows the first <see cref="Tally"/>, which had no records. Each call also adds a stroke to the record that it names.</summary>
+/// <summary>Follows the first <see cref="Tally"/>, which had no records. Each call also adds a stroke to the record it names.</summary>
 internal sealed class KeyedTally : IApplication
 {
     /// <summary>Only a ledger that begins with this version has a record with this key.</summary>
