@@ -17,7 +17,7 @@ namespace Aurigraph.Experiment;
 /// (<see cref="LeveledTree"/>). Each node has its own state. The nodes of a process share its cache and write buffers equally. Log, bodies
 /// and archive of the node are append-only files outside the store.</para>
 /// <para>Not modelled: cached blocks of accounts that are lost when a compaction replaces their file, and compactions other than
-/// leveled. The figures are those of a warm cache.</para></summary>
+/// leveled. The figures assume a warm cache.</para></summary>
 public sealed record StoreModel
 {
     /// <summary>Size of a block, and of a page of balances.</summary>
