@@ -1,5 +1,6 @@
 // Benchmarks and studies. README.md in this folder lists them.
 using System.Globalization;
+using Aurigraph.Benchmarks.Contracts;
 using Aurigraph.Benchmarks.Crashes;
 using Aurigraph.Benchmarks.Crashes.Power;
 using Aurigraph.Benchmarks.Etcd;
@@ -46,6 +47,11 @@ if (args is ["consensus-member", var side, var number, var ports, var home, var 
 {
     await MemberHost.RunAsync(side, int.Parse(number, CultureInfo.InvariantCulture),
         [.. ports.Split(',').Select(p => int.Parse(p, CultureInfo.InvariantCulture))], home, Load.Of(load)).ConfigureAwait(false);
+    return 0;
+}
+if (args is ["executor"])
+{
+    ExecutorComparison.Run();
     return 0;
 }
 if (args is ["scale", var charts])

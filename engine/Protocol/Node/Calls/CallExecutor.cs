@@ -3,7 +3,6 @@ using Aurigraph.Applications.Mixes;
 using Aurigraph.Node.Ledger;
 using Aurigraph.Node.Ports;
 using Aurigraph.Node.Transactions;
-using Aurigraph.Units;
 
 namespace Aurigraph.Node.Calls;
 
@@ -14,6 +13,12 @@ namespace Aurigraph.Node.Calls;
 /// <param name="records">The records of the ledger; null if it has none.</param>
 internal sealed class CallExecutor(NodeSettings settings, IComputePort compute, CallWatch? watch, IRecordAccess? records = null)
 {
+    /// <summary>A thread takes contracts for about so many nanoseconds at a time, which makes the cost of the lock negligible.</summary>
+    private const double RunNs = 100_000;
+
+    /// <summary>Each transaction of a run needs a lane, which takes about 8 KB.</summary>
+    private const int RunLengthMax = 16;
+
     private readonly IApplication _application = settings.Application switch
     {
         null => new Payments(spend: compute.Spend),
@@ -21,8 +26,8 @@ internal sealed class CallExecutor(NodeSettings settings, IComputePort compute, 
         var own => own,
     };
 
-    [KeptAtRest]
-    private readonly List<ExecutionLane> _lanes = [];
+    // For each thread, a lane for each transaction of its run. They are created as they are needed.
+    private readonly ExecutionLane?[] _lanes = new ExecutionLane?[settings.ApplyParallelism * RunLengthMax];
 
     private readonly ConflictGraph _graph = new();
 
@@ -35,75 +40,41 @@ internal sealed class CallExecutor(NodeSettings settings, IComputePort compute, 
         execution.Effects = settings.Application is null ? [] : new ulong[ranges.Length];
         execution.ResultCodes = settings.Application is null ? [] : new ushort[ranges.Length];
         // If the process ends in the same entry again, only one call can be the cause.
-        int threads = settings.ApplyParallelism == 1 || watch?.WasInterruptedIn(execution.Index) == true ? 1
-            : ParallelWork.Threads(ContractsNs(content, ranges), ranges.Length, settings.ApplyParallelism);
-        ExecutionLane[] lanes = [.. Enumerable.Range(0, threads).Select(LaneAt)];
-        if (lanes is [var only])
+        bool mayShare = settings.ApplyParallelism > 1 && watch?.WasInterruptedIn(execution.Index) != true;
+        double contractsNs = mayShare ? ContractsNs(content, ranges) : 0;
+        int threads = ParallelWork.Threads(contractsNs, ranges.Length, settings.ApplyParallelism);
+        if (threads > 1)
         {
-            for (int i = 0; i < ranges.Length; i++)
-                execution.Note(i, only.Run(execution.Content[ranges[i]], execution.PlaceOf(i), balances), only);
+            int runMax = (int)Math.Clamp(RunNs * ranges.Length / contractsNs, 1, RunLengthMax);
+            compute.RunInParallel(new ParallelBatch(execution, ranges, balances, _graph, LaneAt, threads, runMax));
             return;
         }
-        foreach (Range range in ranges)
-            _graph.Add(lanes[0].TryRead(content[range], out Transaction transaction) ? transaction : default);
-        compute.RunInParallel(new ParallelBatch(execution, ranges, balances, _graph, lanes));
+        ExecutionLane only = LaneAt(thread: 0, place: 0);
+        for (int i = 0; i < ranges.Length; i++)
+            execution.Note(i, only.Run(execution.Content[ranges[i]], execution.PlaceOf(i), balances), only);
     }
 
-    private ExecutionLane LaneAt(int number)
-    {
-        if (number == _lanes.Count)
+    private ExecutionLane LaneAt(int thread, int place) =>
+        _lanes[(thread * RunLengthMax) + place] ??= new ExecutionLane(_application, settings.Accounts!)
         {
-            _lanes.Add(new ExecutionLane(_application, settings.Accounts!)
-            {
-                Schedule = settings.Schedule,
-                Watch = watch,
-                Records = records,
-                Number = number,
-            });
-        }
-        return _lanes[number];
-    }
+            Schedule = settings.Schedule,
+            Watch = watch,
+            Records = records,
+            Number = thread,
+        };
 
     /// <summary>A stand-in states its CPU time. For the user's own application, the cost table has the time of each kind.</summary>
     private double ContractsNs(ReadOnlySpan<byte> content, Range[] ranges)
     {
+        ExecutionLane reader = LaneAt(thread: 0, place: 0);
         double sum = 0;
         foreach (Range range in ranges)
         {
-            if (!LaneAt(0).TryRead(content[range], out Transaction call))
+            if (!reader.TryRead(content[range], out Transaction call))
                 continue;
             sum += settings.Application is null or RecordStandIns ? Payments.CpuNsOf(call)
                 : settings.Mix?.Kinds.ElementAtOrDefault(call.Kind)?.CpuNs ?? 0;
         }
         return sum;
-    }
-
-    private sealed class ParallelBatch(
-        Execution execution, Range[] ranges, IBalanceAccess balances, ConflictGraph graph, ExecutionLane[] lanes) : IParallelBatch
-    {
-        // For each lane, the number of its transaction.
-        private readonly int[] _running = new int[lanes.Length];
-
-        public int Lanes => lanes.Length;
-
-        // A thread that comes late must not see the graph of the next batch.
-        public int Ready => IsDone ? 0 : graph.Ready;
-
-        public bool IsDone { get; private set; }
-
-        public void Begin(int lane)
-        {
-            _running[lane] = graph.Take();
-            lanes[lane].Begin(execution.Content[ranges[_running[lane]]], execution.PlaceOf(_running[lane]), balances);
-        }
-
-        public void Execute(int lane) => lanes[lane].Execute();
-
-        public void Finish(int lane)
-        {
-            execution.Note(_running[lane], lanes[lane].Finish(balances), lanes[lane]);
-            graph.Finish(_running[lane]);
-            IsDone = graph.Unfinished == 0;
-        }
     }
 }

@@ -9,11 +9,12 @@ namespace Aurigraph.Node.Calls;
 internal sealed class ConflictGraph
 {
     private const int None = -1;
+    private const int Finished = -1;
 
     // For each account: the last transaction that changes it, and the list of those that have read it since.
     private readonly Dictionary<int, (int Writer, int Readers)> _uses = [];
 
-    // For each transaction: for how many it still waits, and the list of those that wait for it.
+    // For each transaction: for how many it still waits, or Finished, and the list of those that wait for it.
     private readonly List<(int Awaited, int Waiters)> _transactions = [];
 
     // All lists of transactions, linked by their positions here. So a batch allocates nothing once the graph has grown.
@@ -25,13 +26,17 @@ internal sealed class ConflictGraph
     /// <summary>The number of transactions that wait for none, and have not been taken.</summary>
     public int Ready => _ready.Count;
 
+    /// <summary>Whether a transaction waits for the one that <see cref="Take"/> returns next. One must be ready.</summary>
+    public bool IsNextAwaited => _transactions[_ready.Peek()].Waiters != None;
+
     /// <summary>The number of transactions that have not finished.</summary>
     public int Unfinished { get; private set; }
 
-    /// <summary>Adds the next transaction of a batch. They are numbered from 0, and all are added before any is taken.</summary>
+    /// <summary>Adds the next transaction of a batch. They are numbered from 0. Earlier ones may be running or finished.</summary>
     public void Add(in Transaction transaction)
     {
-        int number = Unfinished++;
+        int number = _transactions.Count;
+        Unfinished++;
         _transactions.Add((0, None));
         foreach (int account in RecordKeys.WithAccounts(transaction.Writes, transaction.WriteKeys))
         {
@@ -63,6 +68,7 @@ internal sealed class ConflictGraph
             if (--CollectionsMarshal.AsSpan(_transactions)[waiter].Awaited == 0)
                 _ready.Enqueue(waiter, waiter);
         }
+        _transactions[number] = (Finished, None);
         if (--Unfinished > 0)
             return;
         _uses.Clear();
@@ -80,7 +86,7 @@ internal sealed class ConflictGraph
 
     private void Order(int earlier, int later)
     {
-        if (earlier == None || earlier == later)
+        if (earlier == None || earlier == later || _transactions[earlier].Awaited == Finished)
             return;
         Span<(int Awaited, int Waiters)> all = CollectionsMarshal.AsSpan(_transactions);
         all[earlier].Waiters = Prepend(later, all[earlier].Waiters);

@@ -36,7 +36,7 @@ public sealed class ExecutionLane(IApplication application, AccountSettings acco
     /// <summary>The records of the ledger; null if it has none. They must include the keys that <see cref="KeysOf"/> lists.</summary>
     public IRecordAccess? Records { get; init; }
 
-    /// <summary>Tells this lane from the others of its node, from 0.</summary>
+    /// <summary>The thread that uses this lane, numbered from 0.</summary>
     internal int Number { get; init; }
 
     private ScheduledApplication Versions => field ??= new ScheduledApplication(application, Schedule);

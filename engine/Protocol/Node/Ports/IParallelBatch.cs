@@ -14,12 +14,12 @@ public interface IParallelBatch
     /// <summary>Whether all transactions have finished.</summary>
     bool IsDone { get; }
 
-    /// <summary>Takes the first transaction that is ready, and reads its accounts. There must be one.</summary>
+    /// <summary>Takes some of the first transactions that are ready, and reads their accounts. There must be one.</summary>
     void Begin(int lane);
 
-    /// <summary>Runs its contract.</summary>
+    /// <summary>Runs their contracts.</summary>
     void Execute(int lane);
 
-    /// <summary>Writes its accounts, which may make other transactions ready.</summary>
+    /// <summary>Writes their accounts, which may make other transactions ready.</summary>
     void Finish(int lane);
 }
