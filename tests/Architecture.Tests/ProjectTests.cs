@@ -29,6 +29,12 @@ public sealed class ProjectTests
     public void Banned_symbols_apply_to_exactly_the_code_of_the_virtual_world(string folder) =>
         Assert.Equal(ProjectRules.ByFolder[folder].IsDeterministic, Project(folder).IsDeterministic);
 
+    [Theory]
+    [InlineData("engine/Testing")]
+    [InlineData("scenarios/Library")]
+    public void A_package_names_every_library_that_a_simulation_needs(string folder) => Assert.Empty(
+        ProjectFile.All.Where(p => p.IsDeterministic).SelectMany(p => p.Packages).Except(Project(folder).Packages));
+
     [Fact]
     public void Deterministic_projects_reference_only_deterministic_projects() =>
         Assert.All(ProjectFile.All.Where(p => p.IsDeterministic),

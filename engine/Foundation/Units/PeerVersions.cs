@@ -24,6 +24,9 @@ public static class PeerVersions
     /// <summary>The first version in which calls may name the keys of records, and snapshots may have records.</summary>
     public const int WithRecords = 7;
 
+    /// <summary>The first version in which the digest of a batch is its BLAKE3 hash instead of its SHA-256 hash.</summary>
+    public const int WithBlake3 = 7;
+
     /// <summary>The version that a network must use before it takes calls.</summary>
     /// <param name="hasRecords">Whether its application has records.</param>
     public static int ForCalls(bool hasRecords) => hasRecords ? WithRecords : WithCalls;

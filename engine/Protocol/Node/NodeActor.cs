@@ -29,7 +29,8 @@ internal sealed class NodeActor : UntypedActor
         if (settings.IsOrigin)
         {
             link.Origin = Context.ActorOf(Actors.Of(() => new OriginActor(settings, ports, link)), "origin");
-            IActorRef batching = Context.ActorOf(Actors.Of(() => new BatchingActor(settings, ports, link.Origin)), "batching");
+            IActorRef batching = Context.ActorOf(
+                Actors.Of(() => new BatchingActor(settings, ports, link.Origin) { Agreement = peers?.Agreement }), "batching");
             link.Batching = batching;
             var mempool = new Mempool(settings.Origin);
             link.Mempool = mempool;

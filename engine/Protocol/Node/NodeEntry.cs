@@ -21,8 +21,12 @@ public sealed class NodeEntry
     /// <summary>Creates the entry points of a node. The node starts when its actor is created from <see cref="Props"/>.</summary>
     /// <param name="settings">The settings of the node.</param>
     /// <param name="ports">The node's access to the outside.</param>
+    /// <exception cref="ArgumentException">The ports have a pool of bodies, but the node stores or relays bodies.</exception>
     public NodeEntry(NodeSettings settings, NodePorts ports)
     {
+        if (ports.Bodies is not null && (settings.Self.Role != NodeRole.Business || settings.Children.Count > 0))
+            throw new ArgumentException($"{settings.Self} keeps bodies that a pool would reuse.", nameof(ports));
+        Bodies = ports.Bodies;
         var link = new NodeLink(settings, ports.Network);
         _link = link;
         _self = settings.Self;
@@ -38,6 +42,9 @@ public sealed class NodeEntry
 
     /// <summary>The protocols beside ordering; null without <see cref="NodePorts.Peers"/>.</summary>
     public PeerProtocols? Peers { get; }
+
+    /// <summary>Lends the memory for the transactions and the committed stream that the node is given; null if it has no pool.</summary>
+    public BodyPool? Bodies { get; }
 
     /// <summary>Receives messages from the network.</summary>
     public INetworkReceiver Receiver => (INetworkReceiver?)Peers ?? _link;

@@ -1,5 +1,6 @@
 using Aurigraph.Consensus.Log;
 using Aurigraph.Live.Network;
+using Aurigraph.Node.Batches;
 using Aurigraph.Node.Wire;
 using Aurigraph.Ordering.Batches;
 using Aurigraph.Units;
@@ -24,6 +25,28 @@ public sealed class SendQueueTests
             Assert.Equal(1_000, read.Entries.Count(e => e.Payload is BatchPayload { Body.MatchesDigest: true }));
             queue.Sent();
         }
+    }
+
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public void A_lent_body_lasts_until_its_last_piece_is_sent_or_dropped(bool isSent)
+    {
+        Memory<byte> body = new BodyPool(smallestBytes: 1, idleBytesMax: 0) { Poisons = true }.Lend(10_000);
+        body.Span.Fill(7);
+        var queue = new SendQueue(1_000_000);
+        queue.Add(type: 1, body);
+        BodyPool.Return(body);
+        queue.Take(6_000, []);
+        queue.Sent();
+        Assert.Equal(10_000, body.Span.Count((byte)7));
+
+        if (isSent)
+            queue.Take(long.MaxValue, []);
+        queue.Sent();
+        queue.Drop();
+
+        Assert.Throws<ObjectDisposedException>(body.ToArray);
     }
 
     private static LogEntry Entry(int number, int bytes)

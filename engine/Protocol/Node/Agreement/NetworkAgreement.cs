@@ -97,6 +97,16 @@ public sealed class NetworkAgreement : IChore
         }
     }
 
+    /// <summary>Whether all nodes have promised to check digests that are BLAKE3 hashes.</summary>
+    internal bool AllowsBlake3
+    {
+        get
+        {
+            lock (_gate)
+                return _stored.State >= PeerVersions.WithBlake3;
+        }
+    }
+
     private int Newest => _settings.Peers.NewestVersion;
 
     /// <inheritdoc cref="AgreementRules.LaneUp"/>

@@ -44,22 +44,24 @@ public sealed class OriginBatch(IReadOnlyList<TransactionGroup> groups, int coun
     }
 
     /// <summary>Assembles the body and computes its digest.</summary>
-    internal void Assemble()
+    /// <param name="usesBlake3">Whether all nodes can check a BLAKE3 digest. Otherwise the digest is a SHA-256 hash.</param>
+    /// <param name="pool">Lends the memory of the body; null to allocate it.</param>
+    internal void Assemble(bool usesBlake3, BodyPool? pool)
     {
         ReadOnlyMemory<byte> content = Groups[0].Content;
         if (Groups.Count > 1)
         {
-            byte[] joined = GC.AllocateUninitializedArray<byte>((int)Bytes);
+            Memory<byte> joined = pool?.Lend((int)Bytes) ?? GC.AllocateUninitializedArray<byte>((int)Bytes);
             int at = 0;
             foreach (TransactionGroup group in Groups)
             {
-                group.Content.CopyTo(joined.AsMemory(at));
+                group.Content.CopyTo(joined[at..]);
                 at += group.Content.Length;
             }
             content = joined;
         }
         Payload = new Payload(Bytes, content);
-        Digest = BatchDigest.Of(content.Span);
+        Digest = usesBlake3 ? BatchDigest.Blake3Of(content.Span) : BatchDigest.Of(content.Span);
         Checksum = Bytes > OwnBodies.SmallBytes ? Crc32C.Of(content.Span) : 0;
     }
 
@@ -70,6 +72,9 @@ public sealed class OriginBatch(IReadOnlyList<TransactionGroup> groups, int coun
         ReadOnlyMemory<byte> rest = Payload.Content;
         for (int i = 0; !rest.IsEmpty && i < Groups.Count; i++)
         {
+            // The bytes of a single group are the body itself.
+            if (Groups.Count > 1)
+                BodyPool.Return(Groups[i].Content);
             Groups[i].Content = rest[..Groups[i].Content.Length];
             rest = rest[Groups[i].Content.Length..];
         }

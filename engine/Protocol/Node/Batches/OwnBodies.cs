@@ -4,7 +4,7 @@ using Aurigraph.Units;
 namespace Aurigraph.Node.Batches;
 
 /// <summary>The checksums of the large bodies that a node has sent. When one comes back in the committed stream, its checksum shows whether
-/// it is still what the node has hashed, at a fraction of the cost of SHA-256. Thread-safe.</summary>
+/// it is still what the node has hashed, at a fraction of the cost of a digest. Thread-safe.</summary>
 internal sealed class OwnBodies
 {
     /// <summary>Bodies up to this size in bytes are not remembered. They can be very many, and are hashed quickly.</summary>

@@ -103,14 +103,22 @@ public sealed class TransactionGroup
     public TransactionGroup Take(int count) => count == Count ? this : Part(0, count);
 
     /// <summary>Returns the group with a copy of its bytes. A part would keep those of the whole submission in memory.</summary>
-    public TransactionGroup Detached() => new(_scheduled, _first, Content.ToArray(), Submitter)
+    public TransactionGroup Detached() => CopiedTo(new byte[Content.Length]);
+
+    /// <summary>The same with a copy in the given memory.</summary>
+    /// <param name="room">Exactly as long as <see cref="Content"/>.</param>
+    public TransactionGroup CopiedTo(Memory<byte> room)
     {
-        Shapes = Shapes,
-        AdmittedAt = AdmittedAt,
-        Attempt = Attempt,
-        IsVerified = IsVerified,
-        GatheredFor = GatheredFor,
-    };
+        Content.CopyTo(room);
+        return new TransactionGroup(_scheduled, _first, room, Submitter)
+        {
+            Shapes = Shapes,
+            AdmittedAt = AdmittedAt,
+            Attempt = Attempt,
+            IsVerified = IsVerified,
+            GatheredFor = GatheredFor,
+        };
+    }
 
     /// <summary>Returns a part of the group.</summary>
     /// <param name="from">Position of the first transaction, from 0.</param>

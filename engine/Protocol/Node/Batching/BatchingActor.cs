@@ -1,4 +1,5 @@
 using Akka.Actor;
+using Aurigraph.Node.Agreement;
 using Aurigraph.Node.Batches;
 using Aurigraph.Node.Dissemination;
 using Aurigraph.Node.Events;
@@ -34,6 +35,9 @@ internal sealed class BatchingActor(NodeSettings settings, NodePorts ports, IAct
     // When the open batch is old enough, and when the timer fires; Never if none is armed.
     private VirtualTime _closesAt;
     private VirtualTime _timerAt = VirtualTime.Never;
+
+    /// <summary>Knows which digests all nodes can check; null if the network has no versions.</summary>
+    public NetworkAgreement? Agreement { get; init; }
 
     private bool ClosesByAge => _settings.BatchesUnderWay == 0;
 
@@ -163,9 +167,14 @@ internal sealed class BatchingActor(NodeSettings settings, NodePorts ports, IAct
         var batch = new OriginBatch(_groups, _count, _bytes);
         (_groups, _count, _bytes) = ([], 0, 0);
         ports.Compute.Run(
-            new ComputeJob(
-                ComputeKind.CloseBatch, batch.Count, batch.Bytes, 1, batch.IsMaterialised ? (_, _) => batch.Assemble() : null),
+            new ComputeJob(ComputeKind.CloseBatch, batch.Count, batch.Bytes, 1, batch.IsMaterialised ? Assembling(batch) : null),
             Self, new BatchDigested(batch, cause, _turns?.Begin() ?? 0));
+    }
+
+    private Action<int, int> Assembling(OriginBatch batch)
+    {
+        bool usesBlake3 = Agreement?.AllowsBlake3 ?? true;
+        return (_, _) => batch.Assemble(usesBlake3, ports.Bodies);
     }
 
     private sealed record BatchAged(VirtualTime Due);

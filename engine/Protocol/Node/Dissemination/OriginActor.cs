@@ -343,6 +343,7 @@ internal sealed class OriginActor : UntypedActor
             any = true;
             _retransmission.RecordFinal(_ports.Clock.Now - batch.SentAt);
             _ports.Probe.On(new BatchFinal(_settings.Self, batch, stamp));
+            BodyPool.Return(batch.Payload.Content);
             var settled = new BatchSettled(batch.Count, batch.Bytes);
             _link.Admission.Tell(settled);
             if (_settings.Origin.BatchesUnderWay > 0)

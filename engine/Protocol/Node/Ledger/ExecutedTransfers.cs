@@ -11,8 +11,11 @@ namespace Aurigraph.Node.Ledger;
 /// <param name="pieceLength">The transfers in a piece of the ring.</param>
 internal sealed class ExecutedTransfers(int capacity, AccountSettings accounts, int pieceLength = ExecutedTransfers.PieceLength)
 {
-    /// <summary>The ring grows in pieces that the garbage collector does not move.</summary>
+    /// <summary>The ring grows in pieces, so that a node with little load does not hold all of it.</summary>
     public const int PieceLength = 4_096;
+
+    /// <summary>The pieces of a larger ring are pinned, because the garbage collector would copy each of them twice.</summary>
+    private const int MovedPiecesMax = 64;
 
     private const int TransfersPerBucket = 4;
 
@@ -38,7 +41,7 @@ internal sealed class ExecutedTransfers(int capacity, AccountSettings accounts, 
         if ((ulong)transfer.From >= (ulong)accounts.Count)
             return;
         (int number, int place) = Math.DivRem(_nextPlace, pieceLength);
-        Entry[] piece = _pieces[number] ??= new Entry[pieceLength];
+        Entry[] piece = _pieces[number] ??= GC.AllocateArray<Entry>(pieceLength, pinned: capacity > MovedPiecesMax * PieceLength);
         piece[place] = Entry.Of(transfer, outcome);
         _nextPlace = _nextPlace + 1 == capacity ? 0 : _nextPlace + 1;
         _added++;

@@ -1,3 +1,4 @@
+using Aurigraph.Node.Batches;
 using Aurigraph.Node.Calls;
 using Aurigraph.Units;
 
@@ -23,6 +24,11 @@ public sealed record NodePorts
 
     /// <summary>The memory of the container.</summary>
     public required IMemoryPort Memory { get; init; }
+
+    /// <summary>Lends the memory of bodies; null to leave them to the garbage collector. Only for a business node: the log of a validator
+    /// and the archive of a slim node keep bodies without sharing them. A network that keeps a message after it has accepted it must
+    /// share its bodies.</summary>
+    public BodyPool? Bodies { get; init; }
 
     /// <summary>The clock.</summary>
     public required IClock Clock { get; init; }

@@ -1,4 +1,5 @@
 using Akka.Actor;
+using Aurigraph.Node.Batches;
 using Aurigraph.Node.Dissemination;
 using Aurigraph.Node.Events;
 using Aurigraph.Node.Ledger;
@@ -234,6 +235,7 @@ internal sealed class StreamSubscriberActor : UntypedActor
     {
         if (entry.Payload is BatchPayload or OperationPayload)
             Complete(entry.Index, StreamBatch.BytesOf(entry, _settings.Follow), BodyBytesOf(entry));
+        BodyPool.Return(StreamBatch.BodyOf(entry));
         OnApplied([entry], committedAt);
     }
 

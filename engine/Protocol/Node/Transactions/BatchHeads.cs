@@ -1,3 +1,5 @@
+using System.Runtime.CompilerServices;
+
 namespace Aurigraph.Node.Transactions;
 
 /// <summary>The first <see cref="Transfer.MinSize"/> bytes of each transaction of one batch, side by side. In the batch, each lies in
@@ -17,6 +19,8 @@ internal sealed class BatchHeads
     /// <summary>Replaces the heads, and returns this object.</summary>
     /// <param name="content">The transactions. An incomplete one at the end is left out.</param>
     /// <param name="size">Size of a plain transfer in bytes; at least <see cref="Transfer.MinSize"/>.</param>
+    /// <remarks>The runtime optimises a method only after 1,000 calls, and large batches take long to make that many.</remarks>
+    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
     public BatchHeads Read(ReadOnlySpan<byte> content, int size)
     {
         (int count, long payees) = (0, 0);

@@ -10,7 +10,7 @@ namespace Aurigraph.Node.Wire;
 /// not repeat the sender and receiver: the addresses in a consensus message, the origin of a skipped body (the sender) and the origin of a
 /// final notice (the receiver).</para>
 /// <para>The checksum is a <see cref="Crc32C"/> of the frame <em>without bodies</em> and without the checksum itself. Receivers check each
-/// body against the SHA-256 digest in its reference, so a second pass over megabytes would gain nothing. The bytes of a snapshot have no
+/// body against the digest in its reference, so a second pass over megabytes would gain nothing. The bytes of a snapshot have no
 /// digest; a second CRC-32C in the fields of each part covers them. Neither checksum protects against forgery; TLS does.</para>
 /// <para>Bodies inside appends are the exception: the leader has checked their digests, so followers only look for damage on the way. The
 /// checksum of such a frame is XORed with the CRC-32C of the list of its bodies' CRC-32Cs (docs/internals/consensus.md).</para>

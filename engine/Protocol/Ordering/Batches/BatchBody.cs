@@ -26,7 +26,7 @@ public sealed record BatchBody(BatchReference Reference, Payload Payload)
     public bool IsTrusted { get; init; }
 
     /// <summary>Whether the bytes match the digest in the reference. Hashes them at each call.</summary>
-    public bool MatchesDigest => BatchDigest.Of(Payload.Content.Span) == Reference.Digest;
+    public bool MatchesDigest => Reference.Digest.Matches(Payload.Content.Span);
 
     /// <summary>Whether the body may be used. Hashes the bytes unless they are trusted or do not exist.</summary>
     public bool IsIntact => IsTrusted || !IsMaterialised || MatchesDigest;

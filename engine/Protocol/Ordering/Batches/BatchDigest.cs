@@ -3,7 +3,8 @@ using System.Security.Cryptography;
 
 namespace Aurigraph.Ordering.Batches;
 
-/// <summary>The digest of a body: SHA-256 if it is materialised. Otherwise a made-up 64-bit value, followed by zeros.</summary>
+/// <summary>The digest of a body. A materialised body has its BLAKE3 hash, or its SHA-256 hash if the network's protocol version is older
+/// than <see cref="Units.PeerVersions.WithBlake3"/>. Any other has a made-up 64-bit value, followed by zeros.</summary>
 /// <param name="A">Bytes 0 to 7, little-endian.</param>
 /// <param name="B">Bytes 8 to 15, little-endian.</param>
 /// <param name="C">Bytes 16 to 23, little-endian.</param>
@@ -29,6 +30,19 @@ public readonly record struct BatchDigest(ulong A, ulong B, ulong C, ulong D)
         sha256.GetHashAndReset(hash);
         return Read(hash);
     }
+
+    /// <summary>Returns the BLAKE3 digest of a body's bytes. It hashes the pieces of a large body side by side in vector registers, so it
+    /// is fast without special instructions.</summary>
+    public static BatchDigest Blake3Of(ReadOnlySpan<byte> content)
+    {
+        Span<byte> hash = stackalloc byte[Size];
+        Blake3.Hasher.Hash(content, hash);
+        return Read(hash);
+    }
+
+    /// <summary>Whether this is the digest of some bytes. A log can have digests of both functions, and a digest does not name its own, so
+    /// this tries the faster one first.</summary>
+    public bool Matches(ReadOnlySpan<byte> content) => this == Blake3Of(content) || this == Of(content);
 
     /// <summary>Reads a digest.</summary>
     /// <param name="bytes">At least <see cref="Size"/> bytes.</param>

@@ -10,7 +10,7 @@ internal sealed class HashConstantProbe : ICostProbe
     public string Key => "hashConstant";
 
     /// <inheritdoc/>
-    public string Source => "measured: SHA-256 of 256 B minus its bytes, in one process";
+    public string Source => "measured: BLAKE3 of 256 B minus its bytes, in one process";
 
     /// <inheritdoc/>
     public double Substitute => 0.15;

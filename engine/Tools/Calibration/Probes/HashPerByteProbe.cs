@@ -9,7 +9,7 @@ internal sealed class HashPerByteProbe : ICostProbe
     public string Key => "hashPerByte";
 
     /// <inheritdoc/>
-    public string Source => "measured: SHA-256 of 256 KiB";
+    public string Source => "measured: BLAKE3 of 256 KiB";
 
     /// <inheritdoc/>
     public double Substitute => 0;

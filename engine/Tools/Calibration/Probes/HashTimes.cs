@@ -3,7 +3,7 @@ using Aurigraph.Ordering.Batches;
 
 namespace Aurigraph.Calibration.Probes;
 
-/// <summary>Splits the time of SHA-256 into a constant and a time per byte.</summary>
+/// <summary>Splits the time of a digest into a constant and a time per byte.</summary>
 internal sealed class HashTimes
 {
     private const int Short = 256;
@@ -16,7 +16,7 @@ internal sealed class HashTimes
     /// <summary>Measures both parts, nanoseconds.</summary>
     public (double ConstantNs, double PerByteNs) Sample()
     {
-        double longNs = RepeatedTiming.ProcessorTime(() => BatchDigest.Of(_bytes), SliceNs);
+        double longNs = RepeatedTiming.ProcessorTime(() => BatchDigest.Blake3Of(_bytes), SliceNs);
         double shortNs = RepeatedTiming.ProcessorTime(HashShort, SliceNs) / ShortRuns;
         double perByteNs = (longNs - shortNs) / (Long - Short);
         return (Math.Max(0, shortNs - (Short * perByteNs)), perByteNs);
@@ -25,6 +25,6 @@ internal sealed class HashTimes
     private void HashShort()
     {
         for (int i = 0; i < ShortRuns; i++)
-            BatchDigest.Of(_bytes.AsSpan(i * Short, Short));
+            BatchDigest.Blake3Of(_bytes.AsSpan(i * Short, Short));
     }
 }

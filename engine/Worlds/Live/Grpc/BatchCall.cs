@@ -4,6 +4,7 @@ using Aurigraph.Live.Endpoints.Replies;
 using Aurigraph.Live.Endpoints.Transactions;
 using Aurigraph.Live.Nodes;
 using Aurigraph.Live.Time;
+using Aurigraph.Node.Batches;
 using Aurigraph.Node.Ports;
 using Aurigraph.Node.Transactions;
 using Aurigraph.V11;
@@ -76,6 +77,7 @@ internal sealed class BatchCall(EndpointContext node, ClientStream<Batch> batche
         for (ulong number = 0; await NextAsync(number).ConfigureAwait(false) is { } batch; number++)
         {
             await TakeAllAsync(batch, number).ConfigureAwait(false);
+            BodyPool.Return(batch.Transactions.Memory);
             // The library keeps the message until the next one arrives, and an idle stream is not charged for it.
             batch.Transactions = batch.Due = ByteString.Empty;
             Present.Close();

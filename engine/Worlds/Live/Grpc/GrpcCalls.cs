@@ -4,10 +4,12 @@ using Aurigraph.Live.Endpoints;
 using Aurigraph.Live.Network;
 using Google.Protobuf;
 using Grpc.AspNetCore.Server;
+using Grpc.AspNetCore.Server.Model;
 using Grpc.Core;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.DependencyInjection.Extensions;
 
 namespace Aurigraph.Live.Grpc;
 
@@ -32,7 +34,10 @@ internal sealed class GrpcCalls : IDisposable
         _node = node;
         ServiceCollection services = new();
         services.AddLogging().AddMetrics().AddRouting().AddGrpc();
-        services.AddSingleton(_ => new DiagnosticListener(nameof(GrpcCalls))).AddSingleton(new TransactionService(node));
+        TransactionService service = new(node);
+        services.AddSingleton(_ => new DiagnosticListener(nameof(GrpcCalls))).AddSingleton(service);
+        services.RemoveAll(typeof(IServiceMethodProvider<>))
+            .AddSingleton<IServiceMethodProvider<TransactionService>>(new ServiceMethods(service, node.View.Entrance?.Bodies));
         services.PostConfigure<GrpcServiceOptions>(options =>
         {
             options.MaxReceiveMessageSize = node.Settings.BodyBytesMax;

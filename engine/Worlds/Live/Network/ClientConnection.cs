@@ -3,6 +3,7 @@ using System.Net;
 using System.Net.Sockets;
 using Aurigraph.Live.Network.Recovery;
 using Aurigraph.Live.Network.Shaping;
+using Aurigraph.Node.Batches;
 using Aurigraph.Node.Ports;
 using Aurigraph.Units;
 
@@ -22,11 +23,12 @@ public sealed class ClientConnection : IFrameSink, IDisposable
     private readonly IClientArrivals _arrivals;
     private readonly int _maxFrame;
 
-    internal ClientConnection(ITransport transport, NodeId node, EndPoint? remote, in LaneLimits limits, IClientArrivals arrivals)
+    internal ClientConnection(
+        ITransport transport, NodeId node, EndPoint? remote, in LaneLimits limits, IClientArrivals arrivals, BodyPool? pool = null)
     {
         (Node, Remote, _arrivals, _maxFrame) = (node, remote, arrivals, limits.MaxFrame);
         _queue = new SendQueue(limits.Buffer);
-        _connection = new FramedConnection(transport, _queue, this, limits, BufferSize, () => _arrivals.Drained(this));
+        _connection = new FramedConnection(transport, _queue, this, limits, BufferSize, () => _arrivals.Drained(this)) { Pool = pool };
     }
 
     /// <summary>The node of this connection, on both sides.</summary>
@@ -111,7 +113,9 @@ public sealed class ClientConnection : IFrameSink, IDisposable
     void IFrameSink.Take(ReadOnlyMemory<byte> frame, bool isOwned, CreditLedger ledger, long early)
     {
         ReadOnlyMemory<byte> payload = frame[FrameHeader..];
-        _arrivals.Arrived(this, new ClientFrame(frame.Span[4], isOwned ? payload : payload.ToArray(), ledger, early));
+        byte type = frame.Span[4];
+        BodyPool.ReturnAllBut(frame, payload.Length);
+        _arrivals.Arrived(this, new ClientFrame(type, isOwned ? payload : payload.ToArray(), ledger, early));
     }
 
     /// <summary>Sends and receives until the connection ends.</summary>

@@ -234,7 +234,7 @@ internal sealed class ConnectionListener(SocketNetwork network, SocketNetworkOpt
             long answers = Math.Max(options.PeerBuffer.Bytes, options.MaxClientFrame.Bytes);
             var limits = new LaneLimits(options.Chunk.Bytes, window, answers, (int)options.MaxClientFrame.Bytes);
             using var client = new ClientConnection(
-                ShapedTransport.Delayed(transport, options.ClientLatency), options.Self, remote, limits, clients!);
+                ShapedTransport.Delayed(transport, options.ClientLatency), options.Self, remote, limits, clients!, options.Bodies);
             clients!.Opened(client);
             why = await _known.RunAsync(client, null, client.RunAsync).ConfigureAwait(false);
         }

@@ -1,4 +1,5 @@
 using System.Buffers.Binary;
+using Aurigraph.Node.Batches;
 
 namespace Aurigraph.Live.Network;
 
@@ -28,12 +29,15 @@ internal sealed partial class FramedConnection
     private int _end;
     private int _record;
     private int _cut;
-    private byte[]? _frame;
+    private Memory<byte> _frame;
     private int _length;
     private int _largest;
     private int _filled;
     private long _early;
     private bool _expectsLarge;
+
+    /// <summary>Lends the memory of large frames, which the sink then owns; null to allocate it.</summary>
+    public BodyPool? Pool { get; init; }
 
     private async Task ReceiveAsync()
     {
@@ -41,10 +45,10 @@ internal sealed partial class FramedConnection
         {
             TakeBuffered();
             int received;
-            if (_frame is { } frame && _record > 0 && _start == _end)
+            if (_frame is { IsEmpty: false } frame && _record > 0 && _start == _end)
             {
                 received = await _transport
-                    .ReceiveAsync(frame.AsMemory(_filled, Math.Min(_record, frame.Length - _filled))).ConfigureAwait(false);
+                    .ReceiveAsync(frame.Slice(_filled, Math.Min(_record, frame.Length - _filled))).ConfigureAwait(false);
                 _record -= received;
                 Filled(received);
             }
@@ -82,7 +86,7 @@ internal sealed partial class FramedConnection
                 continue;
             }
             int available = Math.Min(_end - _start, _record);
-            if (_frame is not null)
+            if (!_frame.IsEmpty)
                 Consume(Fill(_buffer.AsSpan(_start, available)));
             else if (_cut > 0)
                 Consume(FillStart(_buffer.AsSpan(_start, available)));
@@ -172,21 +176,22 @@ internal sealed partial class FramedConnection
     private void Begin(int length)
     {
         // Extending copies the frame. A peer that has sent large frames before gets room for the next one at once.
-        _frame = GC.AllocateUninitializedArray<byte>((int)Math.Min(length, Math.Max(FirstPart, 2L * _largest)));
+        int room = (int)Math.Min(length, Math.Max(FirstPart, 2L * _largest));
+        _frame = Pool is not null && room == length ? Pool.Lend(length) : GC.AllocateUninitializedArray<byte>(room);
         (_length, _filled, _early) = (length, 0, 0);
     }
 
     private int Fill(ReadOnlySpan<byte> bytes)
     {
-        int count = Math.Min(_frame!.Length - _filled, bytes.Length);
-        bytes[..count].CopyTo(_frame.AsSpan(_filled));
+        int count = Math.Min(_frame.Length - _filled, bytes.Length);
+        bytes[..count].CopyTo(_frame.Span[_filled..]);
         Filled(count);
         return count;
     }
 
     private void Filled(int count)
     {
-        byte[] frame = _frame!;
+        Memory<byte> frame = _frame;
         _filled += count;
         if (_filled < _length)
         {
@@ -199,7 +204,7 @@ internal sealed partial class FramedConnection
             }
             return;
         }
-        _frame = null;
+        _frame = default;
         _largest = Math.Max(_largest, frame.Length);
         _expectsLarge = frame.Length > SmallFrame;
         Ledger.Completed(frame.Length);
@@ -207,9 +212,9 @@ internal sealed partial class FramedConnection
     }
 
     /// <summary>Doubles the room for a frame, so that nobody reserves more than twice what was sent.</summary>
-    private void Extend(byte[] frame)
+    private void Extend(Memory<byte> frame)
     {
         _frame = GC.AllocateUninitializedArray<byte>((int)Math.Min(_length, 2L * frame.Length));
-        frame.CopyTo(_frame, 0);
+        frame.CopyTo(_frame);
     }
 }

@@ -2,6 +2,7 @@ using System.Buffers.Binary;
 using Aurigraph.Live.Network.Agreement;
 using Aurigraph.Live.Network.Packing;
 using Aurigraph.Node.Agreement;
+using Aurigraph.Node.Batches;
 using Aurigraph.Node.Ports;
 using Aurigraph.Node.Wire;
 using Aurigraph.Units;
@@ -37,7 +38,12 @@ internal sealed class IncomingLane(
             ledger.Delivered(frame.Length, early);
             return;
         }
-        NetworkMessage last = IsPacked(frame.Span) ? DeliverAllButLast(frame.Span, ledger) : MessageIn(frame, copyBodies: !isOwned);
+        bool isPacked = IsPacked(frame.Span);
+        NetworkMessage last = isPacked ? DeliverAllButLast(frame.Span, ledger) : MessageIn(frame, copyBodies: !isOwned);
+        if (isPacked)
+            BodyPool.Return(frame);
+        else
+            (last as StreamBatch)?.ReturnHeadOf(frame);
         tally.Received(frame.Length);
         arrivals.Arrived(new Arrival(peer, last, trafficClass, ledger, frame.Length, early));
     }

@@ -1,6 +1,7 @@
 using System.Buffers;
 using System.Buffers.Binary;
 using System.Runtime.InteropServices;
+using Aurigraph.Node.Batches;
 using Aurigraph.Node.Ports;
 using Aurigraph.Node.Wire;
 using Aurigraph.Units;
@@ -227,7 +228,8 @@ internal sealed class SendQueue(long bound)
             return;
         }
         QueueCopied();
-        _segments.Add(new SendSegment(array.Array!, array.Offset, array.Count, null));
+        BodyPool.Share(content);
+        _segments.Add(new SendSegment(array.Array!, array.Offset, array.Count, null, content));
     }
 
     private void Copy(ReadOnlySpan<byte> bytes)
@@ -263,7 +265,10 @@ internal sealed class SendQueue(long bound)
     private void Release(in SendSegment segment)
     {
         if (segment.Block is not { } block)
+        {
+            BodyPool.Return(segment.Body[..segment.Count]);
             return;
+        }
         block.Outstanding -= segment.Count;
         if (block.Outstanding > 0)
             return;

@@ -167,7 +167,7 @@ public sealed class SocketNetwork : INetworkPort, IPeerLanes, IAsyncDisposable
         };
         // Only credits go back, and they do not wait behind bodies.
         ITransport shaped = _options.Shaped(transport, peer, TrafficClass.Control);
-        return new FramedConnection(shaped, new SendQueue(0), sink, limits, ControlBuffer, null);
+        return new FramedConnection(shaped, new SendQueue(0), sink, limits, ControlBuffer, null) { Pool = _options.Bodies };
     }
 
     /// <summary>Runs a task until the network stops, and reports unexpected failures.</summary>

@@ -5,6 +5,7 @@ using Aurigraph.Live.Network.Shaping;
 using Aurigraph.Live.Threads;
 using Aurigraph.NetworkModels;
 using Aurigraph.Node.Agreement;
+using Aurigraph.Node.Batches;
 using Aurigraph.Node.Ports;
 using Aurigraph.Units;
 
@@ -89,6 +90,9 @@ public sealed record SocketNetworkOptions
 
     /// <summary>How messages are batched and compressed; null if they are neither.</summary>
     internal PackingOptions? Packing { get; init; }
+
+    /// <summary>Lends the memory of the large frames that the node receives; null if it has no pool.</summary>
+    internal BodyPool? Bodies { get; init; }
 
     /// <summary>The protocol versions that the node speaks with peers now.</summary>
     internal VersionRange Versions => Agreement?.Range ?? VersionRange.OfRelease;

@@ -83,6 +83,7 @@ internal sealed class ClientSessions(Action<TransactionGroup>? submit, int trans
         TransactionShape[] shapes = CheckForCalls(content.Span) ? TransactionShape.AllOf(content, transactionSize) : [];
         var promises = (Promises)connection.State!;
         promises.Transactions = Math.Max(0, promises.Transactions - scheduled.Length);
+        BodyPool.ReturnAllBut(payload, content.Length);
         return new TransactionGroup(scheduled, content, new Session(connection, number)) { Shapes = shapes };
     }
 

@@ -9,6 +9,7 @@ using Aurigraph.Live.Time;
 using Aurigraph.NetworkModels;
 using Aurigraph.Node;
 using Aurigraph.Node.Admission;
+using Aurigraph.Node.Batches;
 using Aurigraph.Node.Ledger;
 using Aurigraph.Node.Ports;
 using Aurigraph.Node.Wire;
@@ -24,6 +25,12 @@ namespace Aurigraph.Live.Nodes;
 /// <content>Derives the settings of each part from the scenario and the budget of the process.</content>
 internal sealed partial class LiveNode
 {
+    /// <summary>Smaller frames are read from a connection's own buffer.</summary>
+    private const int PooledBytesMin = 16 << 10;
+
+    /// <summary>Idle bodies may take this part of the memory for the load. They replace the garbage that would take it otherwise.</summary>
+    private const int IdleBodiesPerHeap = 8;
+
     /// <summary>The part of its container's memory within which a node counts its accounts.</summary>
     private static ByteCount CountedShare(Container container) =>
         new(Math.Max(1, (container.Memory - container.FixedMemory).Bytes) / container.Nodes.Count);
@@ -49,6 +56,11 @@ internal sealed partial class LiveNode
             KeptOutcomes = _shared.Budget.KeptOutcomes,
         };
     }
+
+    /// <summary>Messages that wait to be batched or compressed do not share their bodies, so a node that packs them has no pool.</summary>
+    private BodyPool? PoolOf(ExperimentDefinition experiment, Container container) =>
+        Id.Role == NodeRole.Business && !Packs(experiment.Network)
+            ? new BodyPool(PooledBytesMin, _shared.Budget.HeapForLoad.Bytes / IdleBodiesPerHeap / container.Nodes.Count) : null;
 
     private NodeStorageSettings StorageSettingsOf(Container container, NodeSettings settings)
     {
@@ -107,8 +119,10 @@ internal sealed partial class LiveNode
         };
     }
 
+    private static bool Packs(NetworkModel network) => network is not { MessageBatching.MaxDelay.Nanoseconds: 0, Compression: null };
+
     private static PackingOptions? PackingOf(NetworkModel network, EventLoop loop) =>
-        network is { MessageBatching.MaxDelay.Nanoseconds: 0, Compression: null }
+        !Packs(network)
             ? null
             : new PackingOptions(network.MessageBatching, network.Compression?.Above,
                 (delay, flush) => loop.PostAt(MonotonicClock.Instance.Now + delay, new ActionRunnable(flush)));

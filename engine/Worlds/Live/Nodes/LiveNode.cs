@@ -206,6 +206,7 @@ internal sealed partial class LiveNode : IAsyncDisposable
             Archive = watch.Around(feed ?? storage.Archive),
             Compute = _shared.Compute,
             Memory = memory,
+            Bodies = PoolOf(experiment, container),
             Clock = MonotonicClock.Instance,
             Generator = new SeededGenerator(experiment.Seed).Derive("node", Id.Key ^ MonotonicClock.Instance.Now.Nanoseconds),
             Probe = gate,
@@ -228,6 +229,7 @@ internal sealed partial class LiveNode : IAsyncDisposable
             : new NodeEntrance(Id, gate, entry.Submit, () => history.Obstacle is null, MonotonicClock.Instance)
             {
                 Calls = CallMemory.Of(_shared.Budget),
+                Bodies = entry.Bodies,
                 IsCutOff = () => peers.Readiness.Judge().IsCutOff,
             };
         var queries = new AccountQueries(entry.ReadAccounts, () => peers.Readiness.Judge().Outdated)
@@ -235,7 +237,8 @@ internal sealed partial class LiveNode : IAsyncDisposable
             ReadRecord = settings.Records.HasRecords ? entry.ReadRecord : null,
         };
         SocketNetwork network = OpenNetwork(
-            NetworkOptions(experiment, addresses, credentials, loop) with { Agreement = agreement }, new NodeArrivals(entry.Receiver),
+            NetworkOptions(experiment, addresses, credentials, loop) with { Agreement = agreement, Bodies = entry.Bodies },
+            new NodeArrivals(entry.Receiver),
             entrance is null && operations is null ? null
                 : new ClientSessions(entrance is null ? null : entrance.Submit, (int)settings.Origin.TransactionBytes, _log)
                 {

@@ -165,7 +165,7 @@ public sealed class FolderVerification
             using IFile file = LocalMachine.At(path).Open(FileUse.Read);
             foreach ((BatchReference reference, ContentAddress address) in segment.Where(b => b.Address.Length > 0))
             {
-                if (BatchDigest.Of(address.Read(file, path)) != reference.Digest)
+                if (!reference.Digest.Matches(address.Read(file, path)))
                     throw new CorruptStoreException(path, address.Offset, $"the body of batch {reference.Id} does not match its digest");
             }
         }

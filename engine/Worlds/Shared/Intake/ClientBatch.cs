@@ -25,7 +25,7 @@ internal sealed class ClientBatch(NodeEntrance entrance, int size)
     /// <summary>Whether any of them is a call.</summary>
     public bool HasCalls { get; private set; }
 
-    /// <summary>Takes the next batch, whose bytes are not copied.</summary>
+    /// <summary>Takes the next batch, whose bytes are not copied. If a pool has lent them, the caller still returns them.</summary>
     public void Open(ReadOnlyMemory<byte> content)
     {
         _content = content;
@@ -73,6 +73,7 @@ internal sealed class ClientBatch(NodeEntrance entrance, int size)
         ReadOnlyMemory<byte> content = BytesOf(first, room);
         if (content.Length < _content.Length)
             (due, content) = (due[..room], content.ToArray()); // A part would keep the whole batch in memory.
+        BodyPool.Share(content);
         TransactionShape[] shapes = HasCalls ? TransactionShape.AllOf(content, size) : [];
         entrance.SubmitReserved(new TransactionGroup(due, content, readerOf(room)) { Shapes = shapes });
         return room;

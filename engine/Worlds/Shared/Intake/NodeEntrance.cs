@@ -19,6 +19,9 @@ public sealed class NodeEntrance(NodeId node, AdmissionGate gate, Action<Transac
     /// <summary>The memory of the calls that bring transactions.</summary>
     public CallMemory Calls { get; init; } = CallMemory.Unlimited();
 
+    /// <summary>Lends the memory for batches of transactions; null if the node has no pool.</summary>
+    internal BodyPool? Bodies { get; init; }
+
     /// <summary>Whether the node has not heard from a leader for longer than an election takes. The endpoints then refuse clients, which
     /// are better off at another node. A load driver is not refused, so that it measures an outage as a simulation does.</summary>
     public Func<bool> IsCutOff { get; init; } = () => false;

@@ -104,7 +104,7 @@ internal sealed class ArchiveAudit(NodeId node, FullDetail world) : INodeProbe
             if (Between(next - 1, archived.Index - 1).FirstOrDefault(index => IsBatch(index) && !IsIn(gaps, index)) is > 0 and long missing)
                 return $"{Property}: {node} lacks entry {missing}, and names no gap there";
             BatchReference? batch = Entries[(int)archived.Index].Batch;
-            if (archived.Batch?.Id != batch?.Id || (batch is not null && BatchDigest.Of(reader.ReadBody()) != batch.Digest))
+            if (archived.Batch?.Id != batch?.Id || (batch is not null && !batch.Digest.Matches(reader.ReadBody())))
                 return $"{Property}: entry {archived.Index} of {node} is not the one that was committed";
             next = archived.Index + 1;
         }

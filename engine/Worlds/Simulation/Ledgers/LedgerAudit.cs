@@ -28,7 +28,7 @@ internal sealed class LedgerAudit(SimulatedWorld world, Action<string?> note, Ap
 
     private readonly PlainLedger _plain = SetUp(world.Experiment, calls);
     private readonly PlainStore _store = new();
-    private readonly Dictionary<BatchDigest, IReadOnlyList<TransactionGroup>> _closed = [];
+    private readonly Dictionary<BatchDigest, (IReadOnlyList<TransactionGroup> Groups, int Version)> _closed = [];
     private readonly Dictionary<NodeId, (long Incarnation, long Sequence)> _lastBatches = [];
 
     // For each node: it has executed every batch after this entry itself, since its start or its last snapshot.
@@ -53,7 +53,8 @@ internal sealed class LedgerAudit(SimulatedWorld world, Action<string?> note, Ap
         {
             case BatchClosed { Batch: var batch }:
                 // The node is about to point its groups at the body. The audit keeps the bytes that the clients sent.
-                _closed[batch.Digest] = [.. batch.Groups.Select(group => group.Part(0, group.Count))];
+                _closed[batch.Digest] = ([.. batch.Groups.Select(group => group.Detached())],
+                    OlderReleases.VersionFor(batch.Digest, batch.Payload.Content.Span));
                 break;
             case Committed committed:
                 foreach (LogEntry entry in committed.Entries.Where(entry => entry.Index.Value == Facts.Count))
@@ -217,13 +218,14 @@ internal sealed class LedgerAudit(SimulatedWorld world, Action<string?> note, Ap
 
     private PlainResult[] Execute(LogIndex index, BatchReference batch)
     {
-        if (!_closed.TryGetValue(batch.Digest, out IReadOnlyList<TransactionGroup>? groups))
+        if (!_closed.TryGetValue(batch.Digest, out (IReadOnlyList<TransactionGroup> Groups, int Version) closed))
         {
             note($"{Property}: entry {index} orders a batch that no node has closed");
             return [];
         }
+        RequireVersion(index, closed.Version);
         List<PlainResult> results = [];
-        foreach (ReadOnlyMemory<byte> transaction in groups.SelectMany(group => group.Transactions()))
+        foreach (ReadOnlyMemory<byte> transaction in closed.Groups.SelectMany(group => group.Transactions()))
         {
             if (Experiment.Crypto.Scheme != SignatureScheme.None && MarkedSignatures.IsForged(transaction.Span))
                 note($"{Property}: entry {index} has a transaction with a forged signature");

@@ -111,7 +111,7 @@ internal sealed class RecoveryAudit(StoresOnFiles stores, LedgerAudit ledger, Se
         ArchiveReader reader = archive.ReadFrom(archive.Expired + 1);
         while (reader.Next() is { } archived)
         {
-            if (ledger.Entries[(int)archived.Index].Batch is { } batch && BatchDigest.Of(reader.ReadBody()) != batch.Digest)
+            if (ledger.Entries[(int)archived.Index].Batch is { } batch && !batch.Digest.Matches(reader.ReadBody()))
                 return $"reads a wrong entry {archived.Index} from its archive";
         }
         return null;

@@ -3,6 +3,7 @@ using Aurigraph.Node.Agreement;
 using Aurigraph.Node.Ports;
 using Aurigraph.Node.Transactions;
 using Aurigraph.Node.Wire;
+using Aurigraph.Ordering.Batches;
 using Aurigraph.Units;
 
 namespace Aurigraph.Simulation.Peers;
@@ -27,6 +28,9 @@ internal static class OlderReleases
 
     /// <summary>The version that a notice needs.</summary>
     public static int VersionFor(PeerNotice notice) => notice.History is null ? 4 : 5;
+
+    /// <summary>The version that the digest of a body needs.</summary>
+    public static int VersionFor(BatchDigest digest, ReadOnlySpan<byte> body) => digest == BatchDigest.Of(body) ? PeerVersions.Oldest : 7;
 
     /// <summary>The version that a transaction needs.</summary>
     public static int VersionFor(ReadOnlySpan<byte> transaction) =>

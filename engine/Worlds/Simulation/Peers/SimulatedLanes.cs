@@ -2,6 +2,7 @@ using Aurigraph.Node;
 using Aurigraph.Node.Agreement;
 using Aurigraph.Node.Ports;
 using Aurigraph.Node.Wire;
+using Aurigraph.Simulation.Network;
 using Aurigraph.Units;
 
 namespace Aurigraph.Simulation.Peers;
@@ -122,7 +123,7 @@ internal sealed class SimulatedLanes(
         if (message is not NoticeMessage told)
         {
             if (CanRead(from, OlderReleases.VersionFor(message), message.GetType().Name))
-                _node!.Receiver.Receive(from, message, trafficClass);
+                _node!.Receiver.Receive(from, LentBytes.Of(message, from, self, _node), trafficClass);
             return;
         }
         // A notice belongs to its connection, which neither repeats it nor outlives the next greeting.

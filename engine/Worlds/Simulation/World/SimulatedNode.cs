@@ -472,7 +472,7 @@ internal sealed class SimulatedNode : IOperationTarget
     private void Enter(TransactionGroup admitted)
     {
         _probe!.OnReceived(admitted.Count);
-        _entry!.Submit(admitted);
+        _entry!.Submit(LentBytes.Of(admitted, _entry));
     }
 
     /// <summary>Rejects transactions that do not reach the node, by default because it is down or there is no leader.</summary>
