@@ -24,7 +24,7 @@ public sealed class FindingsTests
         string price = further[further.IndexOf("1,000,000 TPS need", StringComparison.Ordinal)..];
 
         var readme = new ReferencePage("README.md");
-        readme.HasPart("options", Columns(Table(report, "# "), ReadmeColumns));
+        readme.HasPart("options", ReadmeOptions(Table(report, "# ")));
         readme.HasPart("price", [price]);
 
         var page = new ReferencePage("docs/options.md");
@@ -41,6 +41,9 @@ public sealed class FindingsTests
         string[] design = await File.ReadAllLinesAsync(Path.Combine(study, "recommended.yaml"));
         new ReferencePage("scenarios/catalog/million-aws.yaml").Is(design.Select(InCatalog));
     }
+
+    /// <summary>README's table: some columns of a table of the options, and the figures that real processes have confirmed.</summary>
+    internal static string[] ReadmeOptions(string[] table) => ConfirmedDesigns.AddedTo([.. Columns(table, ReadmeColumns)]);
 
     private static string InCatalog(string line) => line.Split(' ')[0] switch
     {

@@ -65,6 +65,19 @@ public sealed class QuotedErrorsTests
         ]);
 
     [Fact]
+    public void The_readme_has_the_confirmed_figures_beside_the_options()
+    {
+        var readme = new ReferencePage("README.md");
+        string[] table = [.. readme.Lines.SkipWhile(l => l != "<!-- begin options -->").Skip(1).TakeWhile(l => l.StartsWith('|'))];
+
+        readme.HasPart("options", FindingsTests.ReadmeOptions(table));
+    }
+
+    [Fact]
+    public void The_manual_has_the_errors_on_emulated_hardware() =>
+        new ReferencePage("docs/trust/accuracy.md").HasPart("emulated", ConfirmedDesigns.Table());
+
+    [Fact]
     public void The_manual_has_the_errors_of_mixes() => new ReferencePage("docs/trust/accuracy.md").HasPart("mixes",
     [
         "| figure | designs | mean error | bias | worst error | mean error at the measured speed | designs inside the 90 % interval |",
