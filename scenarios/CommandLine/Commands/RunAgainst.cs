@@ -10,6 +10,7 @@ using Aurigraph.Reports.Output;
 using Aurigraph.Reports.Writers;
 using Aurigraph.Runs;
 using Aurigraph.Testbed.Builds;
+using Aurigraph.Units;
 
 namespace Aurigraph.CommandLine.Commands;
 
@@ -28,10 +29,10 @@ internal static class RunAgainst
         if (RunPlanning.Plan(scenario, request, cancellation) is not { } planned)
             return ExitCode.Usage;
         long began = Stopwatch.GetTimestamp();
-        BuildComparison comparison;
+        var turns = new BuildTurns(planned, request.Output, new ProgressDisplay().Say);
+        BuildComparison? comparison = null;
         try
         {
-            var turns = new BuildTurns(planned, request.Output, new ProgressDisplay().Say);
             comparison = new BuildComparison(against.Program, turns.Run(against.Program, against.Pairs, cancellation), rules);
         }
         catch (BuildRunException problem)
@@ -42,6 +43,11 @@ internal static class RunAgainst
         catch (ResultFileException problem)
         {
             return Terminal.Refuse($"aurigraph-sim: --against: {problem.Message}");
+        }
+        finally
+        {
+            if (comparison is null)
+                SaveFinished(against.Program, turns.Finished, Caveats.OfLive(planned.Experiment), folder);
         }
         Write(comparison, Caveats.OfLive(planned.Experiment), folder, request.Json);
         JUnitFile.Write(request.JUnit, "run", comparison.Outcomes, Stopwatch.GetElapsedTime(began));
@@ -64,16 +70,32 @@ internal static class RunAgainst
         }
     }
 
+    /// <summary>Saves the pairs of a comparison that has ended early. No rule judges them, because their number was not chosen in
+    /// advance.</summary>
+    private static void SaveFinished(string program, IReadOnlyList<BuildRun> runs, Caveats caveats, string folder)
+    {
+        int pairs = runs.Count / 2;
+        if (pairs < BuildTurns.PairsMin)
+            return;
+        Save(new BuildComparison(program, runs, []), caveats, folder);
+        Terminal.Warn($"The comparison ended early. Its {Counted.Of(pairs, "finished pair")} are in {PageIn(folder)}.");
+    }
+
     private static void Write(BuildComparison comparison, Caveats caveats, string folder, bool printsJson)
     {
-        string page = Path.Combine(folder, "builds.html"), document = BuildDocument.Text(comparison);
-        Report report = BuildReport.Of(comparison, caveats, page);
         if (printsJson)
-            Console.Out.Write(document);
+            Console.Out.Write(BuildDocument.Text(comparison));
         else
-            Terminal.Print(report);
-        Directory.CreateDirectory(folder);
-        AtomicFile.Replace(page, HtmlWriter.Page(report));
-        AtomicFile.Replace(Path.Combine(folder, "builds.json"), document);
+            Terminal.Print(BuildReport.Of(comparison, caveats, PageIn(folder)));
+        Save(comparison, caveats, folder);
     }
+
+    private static void Save(BuildComparison comparison, Caveats caveats, string folder)
+    {
+        Directory.CreateDirectory(folder);
+        AtomicFile.Replace(PageIn(folder), HtmlWriter.Page(BuildReport.Of(comparison, caveats, PageIn(folder))));
+        AtomicFile.Replace(Path.Combine(folder, "builds.json"), BuildDocument.Text(comparison));
+    }
+
+    private static string PageIn(string folder) => Path.Combine(folder, "builds.html");
 }

@@ -1,3 +1,4 @@
+using System.Runtime.Versioning;
 using System.Text.Json.Nodes;
 using Aurigraph.CommandLine.Tests.Running;
 using Aurigraph.Runs.Tests;
@@ -25,5 +26,26 @@ public sealed class AgainstTests
         Assert.Equal("other this this other", string.Join(' ', runs.Select(run => (string)run!["build"]!)));
         Assert.All(runs, run => Assert.True((double)run!["machineSpeed"]! > 0 && (double)run["figures"]!["cpu.perTransactionMs"]! > 0));
         Assert.Equal(folder["results/alone-against"], Assert.Single(Directory.GetFileSystemEntries(folder["results"])));
+    }
+
+    [Requires(Need.Linux)]
+    [SupportedOSPlatform("linux")]
+    public async Task A_comparison_that_ends_early_keeps_its_finished_pairs()
+    {
+        using var folder = ScenarioFolder.With("alone.yaml", ScenarioFolder.Alone);
+        await File.WriteAllTextAsync(folder["runs-twice"], $"""
+            #!/bin/sh
+            echo run >> "$0.log"
+            [ "$(wc -l < "$0.log")" -le 2 ] && exec dotnet "{Other}" "$@"
+            """);
+        File.SetUnixFileMode(folder["runs-twice"], UnixFileMode.UserRead | UnixFileMode.UserExecute);
+
+        CommandOutcome outcome = await folder.RunAsProcessAsync(
+            "run", "alone.yaml", "--live", "--against", "./runs-twice", "--pairs", "3", "--set", "duration=1s");
+
+        Assert.NotEqual(0, outcome.ExitCode);
+        Assert.Contains("Its 2 finished pairs are in", outcome.Error, StringComparison.Ordinal);
+        JsonNode saved = JsonNode.Parse(await File.ReadAllTextAsync(folder["results/alone-against/builds.json"]))!;
+        Assert.Equal(4, saved["runs"]!.AsArray().Count);
     }
 }

@@ -23,7 +23,12 @@ public sealed class BuildTurns(LoadedScenario scenario, string output, Action<st
 
     private static readonly TimeSpan UsualTime = TimeSpan.FromMinutes(5);
 
-    /// <summary>Makes the runs.</summary>
+    private readonly List<BuildRun> _runs = [];
+
+    /// <summary>The runs of all pairs that are complete, also after an exception.</summary>
+    public IReadOnlyList<BuildRun> Finished => _runs[..(_runs.Count / 2 * 2)];
+
+    /// <summary>Makes the runs. Call it once.</summary>
     /// <param name="program">The other build: an executable, the name of one on the PATH, or an assembly for <c>dotnet</c>.</param>
     /// <param name="pairs">The number of pairs; null for as many as fit into five minutes, and at least three.</param>
     /// <param name="cancellation">Ends the current run.</param>
@@ -34,7 +39,6 @@ public sealed class BuildTurns(LoadedScenario scenario, string output, Action<st
         ProgramCommand other = Path.GetExtension(program) is ".dll" ? new("dotnet", [program]) : new(Located(program), []);
         MachineCode.Ensure(say, cancellation);
         string folder = Path.GetFullPath(Path.Combine(output, FormattableString.Invariant($".against-{Environment.ProcessId}")));
-        List<BuildRun> runs = [];
         var spent = Stopwatch.StartNew();
         for (int done = 0; pairs is null ? HasTimeAfter(done, spent.Elapsed) : done < pairs; done++)
         {
@@ -44,10 +48,10 @@ public sealed class BuildTurns(LoadedScenario scenario, string output, Action<st
                 string name = isOfThisBuild ? "this build" : program;
                 say($"Pair {NumberFormat.Count(done + 1)}: {name}.");
                 var run = new BuildProcess(isOfThisBuild ? ThisProgram.Command : other, name, scenario, folder);
-                runs.Add(run.Measure(isOfThisBuild, cancellation));
+                _runs.Add(run.Measure(isOfThisBuild, cancellation));
             }
         }
-        return runs;
+        return Finished;
     }
 
     /// <summary>Only the clock decides. Going on until a difference looks clear would find one where there is none. The next pair may
