@@ -32,6 +32,18 @@ public sealed class FilledBalanceStoreTests : BalanceStoreContract, IDisposable
     }
 
     [Fact]
+    public void A_lookup_that_needs_no_file_reports_zero_blocks_and_not_an_unknown_number()
+    {
+        DirectoryInfo folder = Directory.CreateTempSubdirectory("aurigraph-lookup-");
+        LookupCost cost;
+        using (var database = RocksDatabase.Open(folder.FullName, new StateStoreSettings()))
+            cost = database.ReadNumbers(new byte[AccountKey.Size], AccountKey.Size, new long[1], absent: -1);
+        folder.Delete(recursive: true);
+
+        Assert.Equal(new LookupCost(DataBlocks: 0, OtherBlocks: 0, Bytes: 0), cost);
+    }
+
+    [Fact]
     public void A_cached_read_gives_the_right_balance_or_none_and_never_reads_the_disk()
     {
         var book = new AccountBook(Accounts);

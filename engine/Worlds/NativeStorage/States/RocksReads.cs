@@ -229,7 +229,7 @@ internal sealed unsafe class RocksReads : IKeyValueImage
     private static LookupCost CostSoFar()
     {
         if (RocksLibrary.Count(_counts, BlocksRead) == 0)
-            return default;
+            return new LookupCost(DataBlocks: 0, OtherBlocks: 0, Bytes: 0);
         string text = RocksLibrary.TakeText(RocksLibrary.ReportCounts(_counts, withoutZeros: 1));
         long others = CountIn(text, "index_block_read_count = ") + CountIn(text, "filter_block_read_count = ");
         return new LookupCost(CountIn(text, "block_read_count = ") - others, others, CountIn(text, "block_read_byte = "));
