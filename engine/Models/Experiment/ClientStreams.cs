@@ -6,7 +6,7 @@ namespace Aurigraph.Experiment;
 /// simulation assumes that they have them. Pure.</summary>
 public static class ClientStreams
 {
-    /// <summary>Bytes that a stream of HTTP/2 may send before the node has read them: the least that the protocol starts with.</summary>
+    /// <summary>The bytes that a stream of HTTP/2 may send before the node has read them. A node with much memory allows more.</summary>
     public const int WindowBytes = 65_535;
 
     /// <summary>Calls at a time on one connection of HTTP/2. Clients hold further ones back.</summary>

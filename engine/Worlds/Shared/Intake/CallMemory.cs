@@ -8,9 +8,15 @@ namespace Aurigraph.Worlds.Intake;
 /// <param name="transactions">The open transactions that would fit into these bytes.</param>
 public sealed class CallMemory(long limit, long transactions)
 {
-    /// <summary>What a call of <c>SubmitBatches</c> holds at most, in bytes: a batch with its due times, the next one in the window of
-    /// HTTP/2, a message of results, and the first results that wait.</summary>
+    /// <summary>The room that a call of <c>SubmitBatches</c> needs to go on however busy it is, in bytes: a batch with its due times, and
+    /// a full <see cref="WindowBytes"/> behind it. Waiting results take what is left, and otherwise slow the streams down.</summary>
     public const int BatchStreamBytes = 300_000;
+
+    /// <summary>The largest window that fits into <see cref="BatchStreamBytes"/>. It holds almost three full batches.</summary>
+    private const int WindowBytesMax = 180_000;
+
+    /// <summary>Windows can fill before their bytes are counted. This ratio lets 1,000 streams send only twice the limit.</summary>
+    private const int WindowsPerLimit = 500;
 
     /// <summary>What a call of <c>Submit</c> holds beside the copies of its transaction.</summary>
     private const int CallBytes = 8_000;
@@ -30,6 +36,10 @@ public sealed class CallMemory(long limit, long transactions)
 
     /// <summary>How many calls of <c>SubmitBatches</c> fit at a time, however busy they are.</summary>
     public long BatchStreamsMax => limit / BatchStreamBytes;
+
+    /// <summary>The bytes that a stream of HTTP/2 may send before the node has read them. With the smallest window, a client waits for the
+    /// node after every batch, which costs both of them wake-ups.</summary>
+    internal int WindowBytes => (int)Math.Clamp(limit / WindowsPerLimit, ClientStreams.WindowBytes, WindowBytesMax);
 
     /// <summary>The memory for the calls of a node with a budget.</summary>
     public static CallMemory Of(ProcessBudget budget) => new(budget.Calls.Bytes, budget.OpenTransactions / ProcessBudget.RoomPerCalls);

@@ -72,9 +72,10 @@ internal sealed class ListeningPort : IAsyncDisposable
         server.Limits.KeepAliveTimeout = settings.KeepAliveTimeout;
         // The connection's window covers all its streams, so those that are held back do not stop the other calls. Half of it may have
         // been read and not yet given back.
+        int window = context.View.Entrance?.Calls.WindowBytes ?? ClientStreams.WindowBytes;
         server.Limits.Http2.MaxStreamsPerConnection = ClientStreams.CallsPerConnection;
-        server.Limits.Http2.InitialStreamWindowSize = ClientStreams.WindowBytes;
-        server.Limits.Http2.InitialConnectionWindowSize = 2 * ClientStreams.CallsPerConnection * ClientStreams.WindowBytes;
+        server.Limits.Http2.InitialStreamWindowSize = window;
+        server.Limits.Http2.InitialConnectionWindowSize = 2 * ClientStreams.CallsPerConnection * window;
         server.Listen(settings.Address, port, listen =>
         {
             listen.Protocols = isGrpc ? HttpProtocols.Http2 : HttpProtocols.Http1;
