@@ -14,33 +14,33 @@ deployment:
     - { role: validator, host: machine-3, cores: 3, memory: 3072MB, storage: { writeBuffers: 1 } }
     - { role: validator, host: machine-4, cores: 3, memory: 3072MB, storage: { writeBuffers: 1 } }
     - { role: validator, host: machine-5, cores: 3, memory: 3072MB, storage: { writeBuffers: 1 } }
-    - { role: business, host: machine-1, cores: 43, memory: 8GB, storage: { writeBuffers: 1 } }
-    - { role: business, host: machine-2, cores: 43, memory: 8GB, storage: { writeBuffers: 1 } }
-    - { role: business, host: machine-3, cores: 43, memory: 8GB, storage: { writeBuffers: 1 } }
-    - { role: business, host: machine-4, cores: 43, memory: 8GB, storage: { writeBuffers: 1 } }
-    - { role: business, host: machine-5, cores: 43, memory: 8GB, storage: { writeBuffers: 1 } }
-    - { role: slim, host: machine-1, cores: 2, memory: 2048MB,
-        volume: { size: 33915210MB, bandwidth: 830MB/s, syncLatency: { value: 2ms, range: [1.2ms, 4ms], source: the list },
-        readIops: 3.2K/s, readLatency: { value: 1.05ms, range: [800us, 1.8ms], source: the list }, queueDepth: 32 },
-        storage: { writeBuffer: 32MB, writeBuffers: 1 } }
-    - { role: slim, host: machine-2, cores: 2, memory: 2048MB,
-        volume: { size: 33915210MB, bandwidth: 830MB/s, syncLatency: { value: 2ms, range: [1.2ms, 4ms], source: the list },
-        readIops: 3.2K/s, readLatency: { value: 1.05ms, range: [800us, 1.8ms], source: the list }, queueDepth: 32 },
-        storage: { writeBuffer: 32MB, writeBuffers: 1 } }
+    - { role: business, host: machine-1, cores: 28, memory: 8GB, storage: { writeBuffers: 1 } }
+    - { role: business, host: machine-2, cores: 28, memory: 8GB, storage: { writeBuffers: 1 } }
+    - { role: business, host: machine-3, cores: 28, memory: 8GB, storage: { writeBuffers: 1 } }
+    - { role: business, host: machine-4, cores: 28, memory: 8GB, storage: { writeBuffers: 1 } }
+    - { role: business, host: machine-5, cores: 28, memory: 8GB, storage: { writeBuffers: 1 } }
+    - { role: slim, host: machine-1, cores: 1, memory: 2048MB,
+        volume: { size: 33915210MB, bandwidth: 750MB/s, syncLatency: { value: 2ms, range: [1.2ms, 4ms], source: the list }, readIops: 3K/s,
+        readLatency: { value: 1.05ms, range: [800us, 1.8ms], source: the list }, queueDepth: 32 }, storage: { writeBuffer: 32MB,
+        writeBuffers: 1 } }
+    - { role: slim, host: machine-2, cores: 1, memory: 2048MB,
+        volume: { size: 33915210MB, bandwidth: 750MB/s, syncLatency: { value: 2ms, range: [1.2ms, 4ms], source: the list }, readIops: 3K/s,
+        readLatency: { value: 1.05ms, range: [800us, 1.8ms], source: the list }, queueDepth: 32 }, storage: { writeBuffer: 32MB,
+        writeBuffers: 1 } }
   hosts:
-    - { id: machine-1, machine: c7a.12xlarge, dataPath: "/mnt/data", cores: 48, memory: 87617MB, nic: 18.75Gbps,
+    - { id: machine-1, machine: c7a.8xlarge, dataPath: "/mnt/data", cores: 32, memory: 58411MB, nic: 12.5Gbps,
         disk: { size: 62278MB, bandwidth: 1.195GB/s, syncLatency: { value: 2ms, range: [1.2ms, 4ms], source: the list }, readIops: 4.6K/s,
         readLatency: { value: 1.05ms, range: [800us, 1.8ms], source: the list }, queueDepth: 32 } }
-    - { id: machine-2, machine: c7a.12xlarge, dataPath: "/mnt/data", cores: 48, memory: 87617MB, nic: 18.75Gbps,
+    - { id: machine-2, machine: c7a.8xlarge, dataPath: "/mnt/data", cores: 32, memory: 58411MB, nic: 12.5Gbps,
         disk: { size: 62278MB, bandwidth: 1.195GB/s, syncLatency: { value: 2ms, range: [1.2ms, 4ms], source: the list }, readIops: 4.6K/s,
         readLatency: { value: 1.05ms, range: [800us, 1.8ms], source: the list }, queueDepth: 32 } }
-    - { id: machine-3, machine: c7a.12xlarge, dataPath: "/mnt/data", cores: 48, memory: 87617MB, nic: 18.75Gbps,
+    - { id: machine-3, machine: c7a.8xlarge, dataPath: "/mnt/data", cores: 32, memory: 58411MB, nic: 12.5Gbps,
         disk: { size: 62278MB, bandwidth: 1.195GB/s, syncLatency: { value: 2ms, range: [1.2ms, 4ms], source: the list }, readIops: 4.6K/s,
         readLatency: { value: 1.05ms, range: [800us, 1.8ms], source: the list }, queueDepth: 32 } }
-    - { id: machine-4, machine: c7a.12xlarge, dataPath: "/mnt/data", cores: 48, memory: 87617MB, nic: 18.75Gbps,
+    - { id: machine-4, machine: c7a.8xlarge, dataPath: "/mnt/data", cores: 32, memory: 58411MB, nic: 12.5Gbps,
         disk: { size: 62278MB, bandwidth: 1.195GB/s, syncLatency: { value: 2ms, range: [1.2ms, 4ms], source: the list }, readIops: 4.6K/s,
         readLatency: { value: 1.05ms, range: [800us, 1.8ms], source: the list }, queueDepth: 32 } }
-    - { id: machine-5, machine: c7a.12xlarge, dataPath: "/mnt/data", cores: 48, memory: 87617MB, nic: 18.75Gbps,
+    - { id: machine-5, machine: c7a.8xlarge, dataPath: "/mnt/data", cores: 32, memory: 58411MB, nic: 12.5Gbps,
         disk: { size: 62278MB, bandwidth: 1.195GB/s, syncLatency: { value: 2ms, range: [1.2ms, 4ms], source: the list }, readIops: 4.6K/s,
         readLatency: { value: 1.05ms, range: [800us, 1.8ms], source: the list }, queueDepth: 32 } }
     - { id: gateway-1, machine: c6in.2xlarge, cores: 8, smtYield: { value: 0.6, range: [0.55, 0.7], source: guess }, memory: 14602MB,

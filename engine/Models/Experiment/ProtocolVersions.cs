@@ -25,6 +25,9 @@ public static class ProtocolVersions
     /// <inheritdoc cref="PeerVersions.WithRecords"/>
     public const int WithRecords = PeerVersions.WithRecords;
 
+    /// <inheritdoc cref="PeerVersions.WithBlake3"/>
+    public const int WithBlake3 = PeerVersions.WithBlake3;
+
     /// <inheritdoc cref="PeerVersions.Oldest"/>
     public static int Oldest => PeerVersions.Oldest;
 

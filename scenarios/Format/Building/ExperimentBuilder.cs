@@ -21,6 +21,7 @@ internal static class ExperimentBuilder
             Mix = MixBuilder.Build(root.Get(ScenarioKeys.Workload))?.OnCoresOfSpeed(Machine(root.Get(ScenarioKeys.Machine)).CoreSpeed),
         };
         StorageSettings storage = StorageBuilder.Build(root.Get(ScenarioKeys.Storage), workload.Accounts);
+        LiveSettings live = LiveBuilder.Build(root.GetOr(ScenarioKeys.Live, null));
         return new ExperimentDefinition
         {
             Name = root.Get(ScenarioKeys.Name),
@@ -51,14 +52,14 @@ internal static class ExperimentBuilder
             StartsCold = root.Get(ScenarioKeys.Runtime).GetOr(NodeKeys.StartsCold, false),
             ApplyParallelism = root.Get(ScenarioKeys.Node).Get(NodeKeys.ApplyParallelism),
             Costs = CostTableBuilder.Build(root.Get(ScenarioKeys.Costs), root.Get(ScenarioKeys.Machine), crypto.Get(NodeKeys.Scheme),
-                storage.AccountSize),
+                storage.AccountSize, live.ProtocolVersion),
             ModelsProcessMemory = RuntimeMemory.IsModelled(root),
             Machine = Machine(root.Get(ScenarioKeys.Machine)),
             Workload = workload,
             Faults = [.. root.Get(ScenarioKeys.Faults).Select(f => FaultBuilder.Build(f.Value, deployment))],
             Thresholds = thresholds,
             Simulation = SimulationKeys.Settings(root.GetOr(ScenarioKeys.Simulation, null)),
-            Live = LiveBuilder.Build(root.GetOr(ScenarioKeys.Live, null)),
+            Live = live,
             SafetyChecks = root.Get(ScenarioKeys.Safety).Get(ScenarioKeys.Checks),
             MustRecover = root.Get(ScenarioKeys.Safety).Get(ScenarioKeys.Liveness),
             UndecidedFails = root.Get(ScenarioKeys.Safety).Get(ScenarioKeys.Undecided),

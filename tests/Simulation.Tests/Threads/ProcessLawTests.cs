@@ -42,6 +42,17 @@ public class ProcessLawTests
         Assert.InRange(Cores(Run($"allocationPerTransaction: {bytes}B, collection: 2ms").Result), 0.95 * expected, 1.05 * expected);
     }
 
+    [Theory]
+    [InlineData("workload.transactionSize=20KB", true)]
+    [InlineData("workload.transactionSize=250B", false)]
+    public void A_business_node_collects_nothing_for_large_bodies(string size, bool isPooled)
+    {
+        RunResult result = Run("allocationPerByte: 10, collection: 2ms", size, "batching.maxDelay=5ms", "duration=4s").Result;
+
+        Assert.True(Cores(result) > 0);
+        Assert.Equal(isPooled, Cores(result, container: 1) == 0);
+    }
+
     [Fact]
     public void Only_a_cold_process_warms_up_and_it_does_so_once()
     {

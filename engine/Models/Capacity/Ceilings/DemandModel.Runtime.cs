@@ -29,7 +29,7 @@ internal sealed partial class DemandModel
             bool checksLater = IsSigned && _traffic is not { Polls: true };
             events[self.Container] += origin.Groups * (checksLater ? 2 : 1) / _containers[self.Container].Nodes.Count;
             demand.Allocated[self.Container] +=
-                (origin.Groups * Cost(NodeCost.AllocationPerMessage)) + (origin.Rate * _bytes * Cost(NodeCost.AllocationPerByte));
+                (origin.Groups * Cost(NodeCost.AllocationPerMessage)) + (UnpooledBytes(origin) * Cost(NodeCost.AllocationPerByte));
         }
         for (int c = 0; c < _containers.Count; c++)
         {
@@ -38,6 +38,14 @@ internal sealed partial class DemandModel
             Charge(demand, c, Work.Idling,
                 (_containers[c].Processes * Cost(NodeCost.IdlePerProcess)) + (_containers[c].Nodes.Count * Cost(NodeCost.IdlePerNode)));
         }
+    }
+
+    /// <summary>The bytes per second of submissions that an origin reads into new memory.</summary>
+    private double UnpooledBytes(OriginLoad origin)
+    {
+        double bytes = origin.Rate * _bytes;
+        bool areLarge = bytes >= origin.Groups * PooledBodies.BytesMin;
+        return areLarge && PooledBodies.IncludeSubmissionsTo(_containers[origin.Container].Role, _experiment) ? 0 : bytes;
     }
 
     /// <summary>The requests of an origin's clients, in a public protocol.</summary>

@@ -50,7 +50,8 @@ internal static class NodeCostRows
             { Prior = 10e6 },
         new(IdlePerNode, Cpu, OtherThread, "The same for each node of the process.") { Prior = 1e6 },
         new(AllocationPerMessage, Bytes, Allocator, "Memory allocated per message and submission, at each end.") { Prior = 1e3 },
-        new(AllocationPerByte, Number, Allocator, "Bytes allocated per byte that a node receives.") { Prior = 1 },
+        new(AllocationPerByte, Number, Allocator, "Bytes allocated per byte that a node receives outside its pool of bodies.")
+            { Prior = 1 },
         new(AllocationPerTransaction, Bytes, Allocator, "Memory allocated per transaction that a node applies.") { Prior = 100 },
         new(Collection, Cpu, Loop, "CPU time of a garbage collection, which stops the process. One follows each 8 MiB allocated.")
             { Limits = EventLoop },

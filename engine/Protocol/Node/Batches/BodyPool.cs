@@ -32,7 +32,7 @@ public sealed class BodyPool(int smallestBytes, long idleBytesMax)
     /// late.</summary>
     public bool Poisons { get; init; }
 
-    /// <summary>Lends memory with arbitrary content. Its array is at most half as large again.</summary>
+    /// <summary>Lends memory with arbitrary content. Its array is at most 50 % larger.</summary>
     /// <param name="length">The size in bytes; not negative.</param>
     public Memory<byte> Lend(int length)
     {

@@ -13,7 +13,7 @@ namespace Aurigraph.Node.Calls;
 /// <param name="records">The records of the ledger; null if it has none.</param>
 internal sealed class CallExecutor(NodeSettings settings, IComputePort compute, CallWatch? watch, IRecordAccess? records = null)
 {
-    /// <summary>A thread takes contracts for about so many nanoseconds at a time, which makes the cost of the lock negligible.</summary>
+    /// <summary>The intended duration of a run of contracts, in nanoseconds. Beside it, the cost of the lock is negligible.</summary>
     private const double RunNs = 100_000;
 
     /// <summary>Each transaction of a run needs a lane, which takes about 8 KB.</summary>

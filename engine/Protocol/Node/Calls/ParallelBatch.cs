@@ -9,7 +9,7 @@ namespace Aurigraph.Node.Calls;
 /// hold up the chain of a hot account.</summary>
 internal sealed class ParallelBatch : IParallelBatch
 {
-    /// <summary>A thread leaves enough for each thread to take so many more runs, so that all of them end at about the same time.</summary>
+    /// <summary>A run is so short that each thread can take this many more. All threads then end at about the same time.</summary>
     private const int RunsAhead = 2;
 
     private readonly Execution _execution;

@@ -25,9 +25,6 @@ namespace Aurigraph.Live.Nodes;
 /// <content>Derives the settings of each part from the scenario and the budget of the process.</content>
 internal sealed partial class LiveNode
 {
-    /// <summary>Smaller frames are read from a connection's own buffer.</summary>
-    private const int PooledBytesMin = 16 << 10;
-
     /// <summary>Idle bodies may take this part of the memory for the load. They replace the garbage that would take it otherwise.</summary>
     private const int IdleBodiesPerHeap = 8;
 
@@ -57,10 +54,9 @@ internal sealed partial class LiveNode
         };
     }
 
-    /// <summary>Messages that wait to be batched or compressed do not share their bodies, so a node that packs them has no pool.</summary>
     private BodyPool? PoolOf(ExperimentDefinition experiment, Container container) =>
-        Id.Role == NodeRole.Business && !Packs(experiment.Network)
-            ? new BodyPool(PooledBytesMin, _shared.Budget.HeapForLoad.Bytes / IdleBodiesPerHeap / container.Nodes.Count) : null;
+        PooledBodies.AreKeptBy(Id.Role, experiment.Network)
+            ? new BodyPool(PooledBodies.BytesMin, _shared.Budget.HeapForLoad.Bytes / IdleBodiesPerHeap / container.Nodes.Count) : null;
 
     private NodeStorageSettings StorageSettingsOf(Container container, NodeSettings settings)
     {
@@ -119,10 +115,8 @@ internal sealed partial class LiveNode
         };
     }
 
-    private static bool Packs(NetworkModel network) => network is not { MessageBatching.MaxDelay.Nanoseconds: 0, Compression: null };
-
     private static PackingOptions? PackingOf(NetworkModel network, EventLoop loop) =>
-        !Packs(network)
+        !PooledBodies.Packs(network)
             ? null
             : new PackingOptions(network.MessageBatching, network.Compression?.Above,
                 (delay, flush) => loop.PostAt(MonotonicClock.Instance.Now + delay, new ActionRunnable(flush)));

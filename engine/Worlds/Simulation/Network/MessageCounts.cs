@@ -1,3 +1,5 @@
+using Aurigraph.Experiment;
+
 namespace Aurigraph.Simulation.Network;
 
 /// <summary>Counters of one node: those behind <see cref="TrafficTotals"/>, and those that only the checks of conservation need.</summary>
@@ -17,6 +19,9 @@ internal struct MessageCounts
 
     /// <summary>Bytes sent through shared links.</summary>
     internal long LinkBytes;
+
+    /// <summary>The part of <see cref="ReceivedBytes"/> in messages that are large enough for a pool.</summary>
+    internal long LargeReceivedBytes;
 
     internal long SentMessages;
     internal long SentBytes;
@@ -38,6 +43,7 @@ internal struct MessageCounts
         SentBytes += other.SentBytes;
         ReceivedMessages += other.ReceivedMessages;
         ReceivedBytes += other.ReceivedBytes;
+        LargeReceivedBytes += other.LargeReceivedBytes;
         LostMessages += other.LostMessages;
         LostBytes += other.LostBytes;
         RefusedMessages += other.RefusedMessages;
@@ -53,6 +59,7 @@ internal struct MessageCounts
     {
         ReceivedMessages++;
         ReceivedBytes += bytes;
+        LargeReceivedBytes += bytes >= PooledBodies.BytesMin ? bytes : 0;
     }
 
     internal void Lost(long bytes)

@@ -88,6 +88,7 @@ internal sealed class ClientSocket(NodeLoop loop, double perByteNs, long transac
     {
         long bytes = transactions * transactionBytes;
         loop.Meter.SubmittedBytes += bytes;
+        loop.Meter.LargeSubmittedBytes += bytes >= PooledBodies.BytesMin ? bytes : 0;
         return bytes * perByteNs;
     }
 }

@@ -44,6 +44,12 @@ internal sealed class NodeThreads(CorePool cores, int index, NodeLoop loop, Writ
     /// <summary>What the check of a signature allocates, in bytes.</summary>
     public double CheckBytes { get; init; }
 
+    /// <summary>Whether large messages of other nodes are read into a pool.</summary>
+    public bool PoolsMessages { get; init; }
+
+    /// <summary>Whether large submissions are read into a pool.</summary>
+    public bool PoolsSubmissions { get; init; }
+
     /// <summary>Whether a core has no job, so that new work finds its threads asleep.</summary>
     public bool HasIdleCore => cores.Cores > cores.JobsBeside(index);
 
@@ -72,7 +78,7 @@ internal sealed class NodeThreads(CorePool cores, int index, NodeLoop loop, Writ
     {
         CountMessages();
         (double Messages, double Sent, double Bytes, double Applied) before = _seen;
-        _seen = (Meter.Messages, network.Counts.SentMessages, network.Counts.ReceivedBytes + Meter.SubmittedBytes, Meter.Applied);
+        _seen = (Meter.Messages, network.Counts.SentMessages, UnpooledBytes(), Meter.Applied);
         double allocated = Meter.AllocatedBytes + (Meter.Verified * CheckBytes) - _allocatedSeen;
         _allocatedSeen += allocated;
         return (
@@ -93,6 +99,14 @@ internal sealed class NodeThreads(CorePool cores, int index, NodeLoop loop, Writ
         Meter.Set(Operation.StoreMissCpu, store.Blocks, isOnLoop: false);
         Meter.Set(Operation.StoreMergePerByte, store.Merged, isOnLoop: false);
         return Meter.Read(cores.BusyTime(index));
+    }
+
+    /// <summary>The bytes that the node has received into new memory so far.</summary>
+    private double UnpooledBytes()
+    {
+        double ofNodes = network.Counts.ReceivedBytes - (PoolsMessages ? network.Counts.LargeReceivedBytes : 0);
+        double ofClients = Meter.SubmittedBytes - (PoolsSubmissions ? Meter.LargeSubmittedBytes : 0);
+        return ofNodes + ofClients;
     }
 
     private void CountMessages()

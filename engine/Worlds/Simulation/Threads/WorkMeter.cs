@@ -29,6 +29,9 @@ internal sealed class WorkMeter(NodeCosts costs, SeededGenerator? scatter = null
     /// <summary>Bytes that clients have submitted.</summary>
     public double SubmittedBytes { get; set; }
 
+    /// <summary>The part of <see cref="SubmittedBytes"/> in submissions that are large enough for a pool.</summary>
+    public double LargeSubmittedBytes { get; set; }
+
     /// <summary>Bytes allocated for the requests of clients.</summary>
     public double AllocatedBytes { get; set; }
 

@@ -495,6 +495,8 @@ internal sealed class SimulatedNode : IOperationTarget
         {
             Pools = Runtime.Pools,
             CheckBytes = _experiment.Crypto.CheckAllocation.Bytes,
+            PoolsMessages = PooledBodies.AreKeptBy(Id.Role, _experiment.Network),
+            PoolsSubmissions = PooledBodies.IncludeSubmissionsTo(Id.Role, _experiment),
         };
         Runtime.Add(threads);
         return threads;
