@@ -54,6 +54,11 @@ if (args is ["executor"])
     ExecutorComparison.Run();
     return 0;
 }
+if (args is ["serial"])
+{
+    SerialWork.Run();
+    return 0;
+}
 if (args is ["scale", var charts])
 {
     ScaleStudy.Run(charts);

@@ -6,6 +6,7 @@ using Aurigraph.Node.Calls;
 using Aurigraph.Node.Ledger;
 using Aurigraph.Node.Ports;
 using Aurigraph.Ordering.Batches;
+using Aurigraph.Scenarios;
 using Aurigraph.Worlds;
 
 namespace Aurigraph.Benchmarks.Contracts;
@@ -34,6 +35,14 @@ internal sealed class BusyLedger
         _accounts = new AccountBook(settings.Accounts!);
         _executor = new CallExecutor(settings, compute, watch: null);
         _batches = [.. Enumerable.Range(1, Batches).Select(sequence => Draw(source, new BatchId(settings.Self, 1, sequence)))];
+    }
+
+    /// <summary>One validator whose contracts each take the given time.</summary>
+    public static ExperimentDefinition ExperimentOf(int microseconds)
+    {
+        ScenarioReading reading = ScenarioReader.Read(RepositoryFolder.PathOf("tests/Benchmarks/Execution/one-validator.yaml"),
+            [FormattableString.Invariant($"workload.mix[0].cpu={microseconds}us")]);
+        return reading.IsValid ? reading.Experiment : throw new InvalidOperationException($"{reading.Errors[0]}");
     }
 
     /// <summary>Executes batches for a short time, and returns the transactions per second.</summary>

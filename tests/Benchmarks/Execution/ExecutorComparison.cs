@@ -1,8 +1,5 @@
-using Akka.Actor;
 using Aurigraph.Experiment;
 using Aurigraph.Live.Compute;
-using Aurigraph.Node.Ports;
-using Aurigraph.Scenarios;
 using MathNet.Numerics.Statistics;
 
 namespace Aurigraph.Benchmarks.Contracts;
@@ -24,20 +21,11 @@ internal static class ExecutorComparison
         Console.WriteLine("| ---: | ---: | ---: | ---: | ---: |");
         foreach (int microseconds in ContractMicroseconds)
             Console.WriteLine(RowOf(microseconds));
-        Console.WriteLine(FormattableString.Invariant($"Threads cannot share {SerialNs():0} ns of each contract of 5 us."));
-    }
-
-    /// <summary>Times a batch that is prepared for threads, but whose contracts take no time.</summary>
-    private static double SerialNs()
-    {
-        var ledger = new BusyLedger(ExperimentOf(microseconds: 5), new FreeContracts(), Threads);
-        double[] rates = [.. Enumerable.Range(0, WarmupTurns + Turns).Select(_ => ledger.Saturate())];
-        return 1e9 / rates.Skip(WarmupTurns).Median();
     }
 
     private static string RowOf(int microseconds)
     {
-        ExperimentDefinition experiment = ExperimentOf(microseconds);
+        ExperimentDefinition experiment = BusyLedger.ExperimentOf(microseconds);
         using var compute = new ThreadedCompute(Threads, failure => Environment.FailFast("A contract has failed.", failure));
         BusyLedger[] shared = [new BusyLedger(experiment, compute, Threads)];
         BusyLedger[] independent = [.. Enumerable.Range(0, Threads).Select(_ => new BusyLedger(experiment, compute, threads: 1))];
@@ -54,19 +42,5 @@ internal static class ExecutorComparison
         Task<double>[] running = Array.ConvertAll(ledgers, ledger =>
             Task.Factory.StartNew(ledger.Saturate, CancellationToken.None, TaskCreationOptions.LongRunning, TaskScheduler.Default));
         return running.Sum(task => task.GetAwaiter().GetResult());
-    }
-
-    private static ExperimentDefinition ExperimentOf(int microseconds)
-    {
-        ScenarioReading reading = ScenarioReader.Read(RepositoryFolder.PathOf("tests/Benchmarks/Execution/one-validator.yaml"),
-            [FormattableString.Invariant($"workload.mix[0].cpu={microseconds}us")]);
-        return reading.IsValid ? reading.Experiment : throw new InvalidOperationException($"{reading.Errors[0]}");
-    }
-
-    /// <summary>By default, a port spends no time on contracts and runs all lanes on the calling thread.</summary>
-    private sealed class FreeContracts : IComputePort
-    {
-        public void Run(in ComputeJob job, IActorRef replyTo, object completion) =>
-            throw new NotSupportedException("An executor starts no jobs.");
     }
 }
