@@ -91,7 +91,11 @@ internal static class PageLists
         return $"{NumberFormat.Seconds(simulated)} of virtual time in {NumberFormat.Seconds(real)}{events}{rate}";
     }
 
-    private static string Costs(CostTable costs) => $"{costs.Name}; signature {NumberFormat.Count(costs.VerifySignatureNs / 1e3)} µs, "
+    private static string OtherNode(CostTable costs) =>
+        costs.Release is { } release && release != ProgramRelease.Version ? $", measured with the node of release {release}" : "";
+
+    private static string Costs(CostTable costs) => $"{costs.Name}{OtherNode(costs)}; "
+        + $"signature {NumberFormat.Count(costs.VerifySignatureNs / 1e3)} µs, "
         + $"apply {NumberFormat.Short(costs.ApplyPerTransactionNs / 1e3)} µs, "
         + $"message {NumberFormat.Short(costs.MessageConstantNs / 1e3)} µs, sync {costs.DiskSyncLatency}";
 

@@ -24,8 +24,10 @@ internal static class CostAdvice
             + $"memory. {(experiment.Costs.Node.IsStated ? "They come from its base, which is another machine" : "Without them, "
             + "finality and CPU time are far too low")}. {Remedy}");
         string? version = experiment.Costs.Release;
-        warnings.When(version is not null && !ReferenceTables.ReleasesWithSameCosts.Contains(version, StringComparer.Ordinal),
-            "costs.other-release",
+        bool isOfAnotherNode = version is not null && !ReferenceTables.ReleasesWithSameCosts.Contains(version, StringComparer.Ordinal);
+        // The default is no calibration of the user's that could be repeated. Reports name its release beside its name.
+        bool isDefault = (version, experiment.Costs.Machine) == ReferenceTables.OriginOfDefault;
+        warnings.When(isOfAnotherNode && !isDefault, "costs.other-release",
             $"The cost table {name} was measured with the node of release {version}, and this is {ProgramRelease.Version}. {Remedy}");
         // `calibrate --quick` always prints an uncertainty with its factors.
         bool hasQuickFactors = experiment.Machine is { Uncertainty: > 0, CoreSpeed: not 1 };

@@ -15,7 +15,12 @@ public static class ReferenceTables
 
     /// <summary>This release, and the earlier ones whose cost tables still apply. That is judged from the changes to the node, and not
     /// measured. A release that changes the work for a transaction starts the list again.</summary>
-    internal static IReadOnlyList<string> ReleasesWithSameCosts { get; } = ["0.4.0", "0.5.0"];
+    internal static IReadOnlyList<string> ReleasesWithSameCosts { get; } = ["0.5.0"];
+
+    /// <summary>The keys <c>version</c> and <c>machine</c> of the default table. It keeps its values when the node changes, because the
+    /// factors that users have from <c>calibrate --quick</c> are relative to it.</summary>
+    internal static (string? Release, string? Machine) OriginOfDefault { get; } =
+        ("0.4.0", "2 cores, AMD EPYC (the costs of the node are converted from an Intel Xeon)");
 
     /// <summary>The built-in catalog with another default table, which is then also the base of other tables.</summary>
     /// <param name="name">One of <see cref="Kept"/>, or <see cref="Default"/>.</param>

@@ -60,6 +60,21 @@ public sealed class KeptFilesTests
     }
 
     [Theory]
+    [InlineData("7cd25d2c", "0.4.0")]
+    [InlineData("83907880", "0.3.0")]
+    public async Task A_report_says_that_a_cost_table_was_measured_with_another_node(string release, string version)
+    {
+        using ScenarioFolder folder = Copy(release);
+
+        (await folder.RunAsync("run", "small.yaml", "--set", $"costs={folder["costs.yaml"]}", "--no-history")).Exits(ExitCode.Done);
+
+        JsonArray warnings = Json(folder, "results/small/summary.json")["warnings"]!.AsArray();
+        Assert.Contains(warnings, warning => (string?)warning!["code"] == "costs.other-release");
+        string report = await File.ReadAllTextAsync(folder["results/small/report.html"]);
+        Assert.Contains($"measured with the node of release {version}; signature", report, StringComparison.Ordinal);
+    }
+
+    [Theory]
     [MemberData(nameof(ReleasesWithHistory))]
     public async Task A_history_shows_what_the_release_showed_and_takes_new_results(string release)
     {

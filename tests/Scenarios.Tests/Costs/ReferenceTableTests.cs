@@ -9,8 +9,12 @@ public sealed class ReferenceTableTests
     private static readonly CostTableContent Reference = CostTableFile.Reference;
 
     [Fact]
-    public void The_table_describes_the_node_of_this_release() => Assert.All([ProgramRelease.Version, Reference.Version!],
-        release => Assert.Contains(release, ReferenceTables.ReleasesWithSameCosts, StringComparer.Ordinal));
+    public void A_table_of_this_release_describes_its_node() =>
+        Assert.Contains(ProgramRelease.Version, ReferenceTables.ReleasesWithSameCosts, StringComparer.Ordinal);
+
+    [Fact]
+    public void The_default_table_is_known_by_its_origin() =>
+        Assert.Equal(ReferenceTables.OriginOfDefault, (Reference.Version, Reference.Machine));
 
     [Fact]
     public void The_table_keeps_the_values_on_which_the_factors_of_users_rest() =>
