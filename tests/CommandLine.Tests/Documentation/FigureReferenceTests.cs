@@ -1,3 +1,4 @@
+using System.Text.Json.Nodes;
 using Aurigraph.CommandLine.Tests.Running;
 using Aurigraph.Experiment;
 using Aurigraph.Runs.Tests;
@@ -37,6 +38,29 @@ public sealed class FigureReferenceTests
     }
 
     [Fact]
+    public async Task Every_main_field_of_a_plan_is_explained()
+    {
+        using var folder = ScenarioFolder.WithSmall();
+
+        JsonNode plan = await JsonOfAsync(folder, "plan", "small.yaml", "--target", "1K/s", "--no-verify");
+
+        JsonNode recommendation = plan["recommendation"]!;
+        IEnumerable<string> below = FieldsOf(recommendation).Select(field => $"recommendation.{field}");
+        WrittenFigures.Page.Explains("plan.json", FieldsOf(plan).Where(field => field != "recommendation").Concat(below));
+        WrittenFigures.Page.Explains("A design in plan.json", FieldsOf(recommendation["design"]!));
+    }
+
+    [Fact]
+    public async Task Every_figure_on_resuming_commits_is_explained()
+    {
+        using var folder = new ScenarioFolder();
+
+        JsonNode campaign = await JsonOfAsync(folder, "fuzz", "--seeds", "1..1");
+
+        WrittenFigures.Page.Explains("Figures of fuzz", FieldsOf(campaign["resumption"]!));
+    }
+
+    [Fact]
     public void Documented_units_are_those_of_thresholds()
     {
         List<string[]> rows = [.. WrittenFigures.Page.RowsByName("summary.json"), .. WrittenFigures.Page.RowsByName("capacity.json")];
@@ -60,6 +84,11 @@ public sealed class FigureReferenceTests
             Assert.Equal(unit, rows.Single(r => r[0] == list + metric.Path)[1]);
         });
     }
+
+    private static async Task<JsonNode> JsonOfAsync(ScenarioFolder folder, params string[] arguments) =>
+        JsonNode.Parse((await folder.RunAsync([.. arguments, "--json"])).Exits(0).Output)!;
+
+    private static IEnumerable<string> FieldsOf(JsonNode node) => node.AsObject().Select(field => field.Key);
 
     private static void Explains(string section, string folder)
     {

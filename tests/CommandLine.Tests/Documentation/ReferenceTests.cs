@@ -55,6 +55,10 @@ public sealed class ReferenceTests
             .Union(typeof(Warning).GetFields().Select(code => $"{code.GetValue(null)}"), StringComparer.Ordinal));
 
     [Fact]
+    public void Every_kind_of_cause_is_explained() => WrittenFigures.Page.Explains("Kinds of causes",
+        TextSearch.All(File.ReadAllText(RepositoryFolder.PathOf("reports/Causes/CauseKinds.cs")), "= \"(?<it>[a-z-]+)\""));
+
+    [Fact]
     public void Advice_names_keys_that_exist()
     {
         string keys = ScenarioKeyTable.Markdown();
