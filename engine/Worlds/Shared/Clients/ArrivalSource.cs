@@ -20,15 +20,15 @@ internal sealed class ArrivalSource
     private readonly Duration _clientLatency;
     private readonly Action<TransactionGroup> _submit;
     private readonly List<long> _gathered = [];
-    private readonly bool _pauses;
+    private readonly Duration? _pause;
     private VirtualTime _pauseEnds;
     private VirtualTime _next;
     private TransactionGroup? _due;
 
     public ArrivalSource(
-        IClientClock time, ArrivalClock clock, Duration span, bool pauses, Duration clientLatency, Action<TransactionGroup> submit)
+        IClientClock time, ArrivalClock clock, Duration span, Duration? pause, Duration clientLatency, Action<TransactionGroup> submit)
     {
-        _pauses = pauses;
+        _pause = pause;
         (_time, _fire) = (time, Fire);
         _clock = clock;
         _span = span;
@@ -51,15 +51,15 @@ internal sealed class ArrivalSource
         if (_next == VirtualTime.Never)
             return;
         VirtualTime first = _next;
-        Duration span = _pauses ? _pauseEnds - first
+        Duration span = _pause is not null ? _pauseEnds - first
             : _clock.RateAt(first) > Granularity.GroupAbovePerSecond ? _span : Duration.Zero;
         _gathered.Add(first.Nanoseconds);
         _next = span > Duration.Zero ? _clock.NextAfter(first + span, _gathered) : _clock.Next();
         var last = new VirtualTime(_gathered[^1]);
-        if (_pauses)
+        if (_pause is { } pause)
         {
             last = VirtualTime.Max(last, _pauseEnds);
-            _pauseEnds = last + Granularity.SubmissionPause;
+            _pauseEnds = last + pause;
         }
         _due = new TransactionGroup(CollectionsMarshal.AsSpan(_gathered).ToArray());
         _gathered.Clear();

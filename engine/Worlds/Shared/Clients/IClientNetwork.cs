@@ -1,3 +1,4 @@
+using Aurigraph.Experiment;
 using Aurigraph.Node.Batches;
 using Aurigraph.Node.Events;
 using Aurigraph.Units;
@@ -16,6 +17,10 @@ public interface IClientNetwork
 
     /// <summary>Whether an open load pauses after each submission, as the load driver does.</summary>
     bool Pauses { get; }
+
+    /// <summary>The length of that pause, which also follows each group of queries. It is longer on slowed hardware, so that the groups
+    /// have the size that they have at full speed.</summary>
+    Duration Pause => Granularity.SubmissionPause;
 
     /// <summary>Whether <see cref="IsReady"/> may be asked.</summary>
     bool ChecksReadiness { get; }

@@ -102,8 +102,9 @@ public sealed class TransactionLoad : ITransactionClients
     private void Start(ClientShare share, Duration span)
     {
         void SubmitHere(TransactionGroup group) => Submit(share.Node, group, retry: null);
+        Duration? pause = _network.Pauses ? _network.Pause : null;
         if (_workload.Closed is null)
-            _ = new ArrivalSource(_time, share.Arrivals, span, _network.Pauses, _network.Latency + _network.SendingTime, SubmitHere);
+            _ = new ArrivalSource(_time, share.Arrivals, span, pause, _network.Latency + _network.SendingTime, SubmitHere);
         else
             _closed.Add(share.Node, new ClosedSource(_time, share.Arrivals, share.Clients, span, _network.Latency, SubmitHere));
     }

@@ -31,6 +31,9 @@ internal sealed class DrivenOrigins(
     public bool Pauses => true;
 
     /// <inheritdoc/>
+    public Duration Pause { get; init; } = Granularity.SubmissionPause;
+
+    /// <inheritdoc/>
     public bool ChecksReadiness => watches.Count > 0;
 
     /// <inheritdoc/>

@@ -67,7 +67,8 @@ internal sealed class LiveClients : IAsyncDisposable
     {
         var loop = new ClientLoop(start);
         VirtualTime end = VirtualTime.Zero + _experiment.LoadTime;
-        var network = new DrivenOrigins(loop, drivers, _watches, latenessMax);
+        Duration pause = Granularity.SubmissionPause * _experiment.Live.HardwareSlowdown;
+        var network = new DrivenOrigins(loop, drivers, _watches, latenessMax) { Pause = pause };
         _origins = isPlain || drivers.Count == 0 ? null : network;
         _loop = loop;
         loop.At(VirtualTime.Zero, () =>
@@ -85,7 +86,7 @@ internal sealed class LiveClients : IAsyncDisposable
             KeepCounting(loop);
         });
         // The last group of an open load leaves up to one pause after the end.
-        loop.At(end + (Granularity.SubmissionPause * 2L), () =>
+        loop.At(end + (pause * 2L), () =>
         {
             Count();
             _loadEnded.SetResult();

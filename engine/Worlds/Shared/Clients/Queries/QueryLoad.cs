@@ -83,7 +83,7 @@ public sealed class QueryLoad
         _time.At(sentAt + _network.Latency, () =>
         {
             Send(share.Node, group);
-            Prepare(share, next, sentAt + Granularity.SubmissionPause);
+            Prepare(share, next, sentAt + _network.Pause);
         });
     }
 
