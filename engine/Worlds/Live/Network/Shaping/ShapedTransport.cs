@@ -1,3 +1,4 @@
+using System.Buffers;
 using System.Net.Sockets;
 using System.Threading.Channels;
 using Aurigraph.Live.Time;
@@ -23,7 +24,7 @@ internal sealed class ShapedTransport(
     private static readonly Duration Lead = Duration.FromMilliseconds(2);
 
     // The reader continues on the sender's thread until it sets its alarm: a piece costs one wake-up, when it is due.
-    private readonly Channel<(byte[] Bytes, Passage Passage)> _way = Channel.CreateUnbounded<(byte[], Passage)>(
+    private readonly Channel<(ArraySegment<byte> Bytes, Passage Passage)> _way = Channel.CreateUnbounded<(ArraySegment<byte>, Passage)>(
         new UnboundedChannelOptions { SingleReader = true, AllowSynchronousContinuations = true });
     private readonly Timetable _timetable = new(route, trafficClass, new SeededGenerator((ulong)Random.Shared.NextInt64()));
     private readonly TaskCompletionSource _closed = new(TaskCreationOptions.RunContinuationsAsynchronously);
@@ -48,18 +49,12 @@ internal sealed class ShapedTransport(
         (PathRule Rule, VirtualTime Ends)? rule = fault();
         if (!_hasWay && !route.HasEffect && rule is not { Rule.IsSlow: true })
             return inner.SendAsync(pieces);
-        byte[] bytes = GC.AllocateUninitializedArray<byte>(pieces.Sum(p => p.Count));
-        int at = 0;
-        foreach (ArraySegment<byte> piece in pieces)
-        {
-            piece.AsSpan().CopyTo(bytes.AsSpan(at));
-            at += piece.Count;
-        }
+        ArraySegment<byte> bytes = RentedCopyOf(pieces);
         VirtualTime now = MonotonicClock.Instance.Now;
         Passage passage;
         lock (_gate)
         {
-            passage = _timetable.Book(now, new ByteCount(bytes.Length), rule);
+            passage = _timetable.Book(now, new ByteCount(bytes.Count), rule);
             _nextBooking?.SetResult();
             _nextBooking = null;
         }
@@ -80,6 +75,20 @@ internal sealed class ShapedTransport(
         _closed.TrySetResult();
         inner.Dispose();
         _way.Writer.TryComplete();
+    }
+
+    /// <summary>The array is rented, because garbage would cause collections that a node on a real network does not have. They would
+    /// stop the node, and count against its quota of cores.</summary>
+    private static ArraySegment<byte> RentedCopyOf(List<ArraySegment<byte>> pieces)
+    {
+        byte[] array = ArrayPool<byte>.Shared.Rent(pieces.Sum(p => p.Count));
+        int length = 0;
+        foreach (ArraySegment<byte> piece in pieces)
+        {
+            piece.CopyTo(array, length);
+            length += piece.Count;
+        }
+        return new ArraySegment<byte>(array, 0, length);
     }
 
     /// <summary>Waits until no later piece can bring the repair of a piece forward, and returns its arrival.</summary>
@@ -103,7 +112,7 @@ internal sealed class ShapedTransport(
         List<ArraySegment<byte>> pieces = [];
         try
         {
-            await foreach ((byte[] bytes, Passage passage) in _way.Reader.ReadAllAsync().ConfigureAwait(false))
+            await foreach ((ArraySegment<byte> bytes, Passage passage) in _way.Reader.ReadAllAsync().ConfigureAwait(false))
             {
                 VirtualTime arrival = passage.Repair is null ? passage.Arrival : await RepairedAsync(passage).ConfigureAwait(false);
                 if (arrival - MonotonicClock.Instance.Now > WaitMin)
@@ -111,6 +120,7 @@ internal sealed class ShapedTransport(
                 pieces.Clear();
                 pieces.Add(bytes);
                 await inner.SendAsync(pieces).ConfigureAwait(false);
+                ArrayPool<byte>.Shared.Return(bytes.Array!);
             }
         }
         catch (Exception broken) when (broken is SocketException or IOException or ObjectDisposedException)
