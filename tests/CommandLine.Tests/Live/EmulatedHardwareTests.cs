@@ -118,4 +118,19 @@ public sealed class EmulatedHardwareTests : IDisposable
         Assert.InRange(4 * CommittedTps, 1, 210);
         Assert.Empty(Directory.GetDirectories(CpuGroups, $"aurigraph-{run.Id}-*"));
     }
+
+    [Requires(typeof(EmulatedHardwareTests))]
+    public async Task A_node_restarts_in_slow_motion_and_then_has_its_slowed_core_again()
+    {
+        (await _folder.RunAsProcessAsync(
+        [
+            "run", "live.yaml", "--live", "--emulate-hardware", "--slowdown", "20", "--set", "deployment.containers[0].cores=1",
+            "--set", "consensus={electionTimeout: 20ms, heartbeat: 5ms}", "--set", "warmup=500ms", "--set", "duration=700ms",
+            "--set", "faults=[{at: 10ms, crash: validator-1, restartAfter: 10ms}]", "--set", "batching.maxTransactions=2",
+            "--set", "workload.mix=[{name: serial, share: 100%, cpu: 5ms}]", "--set", "node.applyParallelism=1",
+        ])).Exits(0);
+
+        // With a twentieth of a core, the start alone would outlast the run.
+        Assert.InRange(20 * CommittedTps, 1, 220);
+    }
 }

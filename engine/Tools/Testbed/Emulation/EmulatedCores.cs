@@ -50,9 +50,16 @@ internal sealed class EmulatedCores(ExperimentDefinition experiment, ContainerBu
     }
 
     /// <summary>Sets the quotas of containers and hosts.</summary>
-    public void Impose()
+    /// <param name="spared">Containers that get no quota for now. Nor do their hosts.</param>
+    public void Impose(IReadOnlyCollection<Container> spared)
     {
-        foreach (Container container in _deployment.Containers.Where(c => budgets.Containers.ContainsKey(c.Id)))
+        Host[] sparedHosts = [.. spared.Select(_deployment.HostOf).OfType<Host>()];
+        // The kernel refuses a quota above that of the outer group, so hosts are freed first and limited last.
+        foreach (Host host in sparedHosts)
+            budgets.Hosts.GetValueOrDefault(host.Id)?.SetCores(ContainerBudgets.UnlimitedCores);
+        foreach (Container container in spared)
+            budgets.Containers.GetValueOrDefault(container.Id)?.SetCores(ContainerBudgets.UnlimitedCores);
+        foreach (Container container in _deployment.Containers.Where(c => budgets.Containers.ContainsKey(c.Id) && !spared.Contains(c)))
         {
             double ofHost = _deployment.HostOf(container) is { } host ? BudgetOf(experiment, host) : double.MaxValue;
             double cores = Math.Min(experiment.Live.CoresOf(container, Environment.ProcessorCount), ofHost);
@@ -61,7 +68,7 @@ internal sealed class EmulatedCores(ExperimentDefinition experiment, ContainerBu
             if (_slowdown > 1 && cores * _slowdown > 1.01 && budgets.Containers[container.Id].Threads is { } threads)
                 _threads[container.Id] = threads;
         }
-        foreach (Host host in _deployment.Hosts.Where(h => budgets.Hosts.ContainsKey(h.Id)))
+        foreach (Host host in _deployment.Hosts.Where(h => budgets.Hosts.ContainsKey(h.Id) && !sparedHosts.Contains(h)))
         {
             double refund = _deployment.Containers.Where(c => _deployment.HostOf(c) == host).Sum(c => _refunds.GetValueOrDefault(c.Id));
             budgets.Hosts[host.Id].SetCores(BudgetOf(experiment, host) + refund);

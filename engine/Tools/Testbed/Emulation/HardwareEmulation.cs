@@ -19,6 +19,12 @@ internal sealed class HardwareEmulation : IAsyncDisposable
     private readonly DiskSchedule[] _disks;
     private readonly MergeTraffic[] _merges;
     private readonly PeriodicTimer _steps = new(TimeSpan.FromMilliseconds(250));
+
+    /// <summary>Guards the cores, the threads and the starts, because faults restart nodes from another thread.</summary>
+    private readonly Lock _gate = new();
+
+    /// <summary>The container of each node that is starting.</summary>
+    private readonly List<Container> _starting = [];
     private HashSet<NodeThread> _threads = [];
     private Task? _following;
 
@@ -40,10 +46,31 @@ internal sealed class HardwareEmulation : IAsyncDisposable
     public async Task ImposeAsync(CancellationToken cancellation)
     {
         await _cores.MeasureIdleAsync(cancellation).ConfigureAwait(false);
-        _cores.Impose();
-        Array.ForEach(_disks, disk => disk.IsOn = true);
-        Step();
-        _following = FollowAsync();
+        lock (_gate)
+        {
+            _cores.Impose(_starting);
+            Array.ForEach(_disks, disk => disk.IsOn = true);
+            Step();
+            _following = FollowAsync();
+        }
+    }
+
+    /// <summary>Lets a node start without the quotas of its container. The time limits of the runtime and of the libraries do not slow
+    /// down, so a slowed process would never come up.</summary>
+    /// <param name="node">The node.</param>
+    /// <param name="start">Starts it, and returns whether it is up.</param>
+    public async Task<bool> StartAtFullSpeedAsync(NodeId node, Func<Task<bool>> start)
+    {
+        Container container = _experiment.Deployment.ContainerOf(node);
+        ChangeStarts(() => _starting.Add(container));
+        try
+        {
+            return await start().ConfigureAwait(false);
+        }
+        finally
+        {
+            ChangeStarts(() => _starting.Remove(container));
+        }
     }
 
     /// <summary>Takes note of when the load starts, by the monotonic clock.</summary>
@@ -53,23 +80,43 @@ internal sealed class HardwareEmulation : IAsyncDisposable
     public async ValueTask DisposeAsync()
     {
         _steps.Dispose();
-        if (Interlocked.Exchange(ref _following, null) is not { } following)
+        Task? following;
+        lock (_gate)
+            (following, _following) = (_following, null);
+        if (following is null)
             return;
         await following.ConfigureAwait(false);
         Array.ForEach(_disks, disk => disk.IsOn = false);
         _cores.Lift();
     }
 
+    private void ChangeStarts(Action change)
+    {
+        lock (_gate)
+        {
+            change();
+            if (_following is null)
+                return;
+            _cores.Impose(_starting);
+            Step();
+        }
+    }
+
     private async Task FollowAsync()
     {
         while (await _steps.WaitForNextTickAsync().ConfigureAwait(false))
-            Step();
+        {
+            lock (_gate)
+                Step();
+        }
     }
 
     /// <summary>Nodes start some threads only under load, and a fault can restart a process.</summary>
     private void Step()
     {
         HashSet<NodeThread> running = NodeThread.Of(_budgets.Processes);
+        // The new threads of a container in which a node starts are taken up when it has started.
+        running.RemoveWhere(thread => !_threads.Contains(thread) && _starting.Exists(container => container.Id == thread.Container));
         foreach (NodeThread started in running.Except(_threads))
         {
             _cores.OnStarted(started);

@@ -96,7 +96,11 @@ public sealed class LocalHost : IRunHost
     public bool IsUp(NodeId node) => _processes.IsUp(node);
 
     /// <inheritdoc/>
-    public Task<bool> StartAsync(NodeId node, CancellationToken cancellation) => _processes.Of(node).StartAsync(node, cancellation);
+    public Task<bool> StartAsync(NodeId node, CancellationToken cancellation)
+    {
+        Task<bool> Start() => _processes.Of(node).StartAsync(node, cancellation);
+        return _hardware?.StartAtFullSpeedAsync(node, Start) ?? Start();
+    }
 
     /// <inheritdoc/>
     public void Send(NodeId node, NodeOrder order) => _processes.Of(node).Send(node, order);

@@ -15,8 +15,6 @@ namespace Aurigraph.Live.Membership;
 /// have removed can only rejoin with a new one. The nodes keep running: they may be healthy and needed for consensus.</summary>
 internal sealed class ClusterMembership : IAsyncDisposable
 {
-    private static readonly TimeSpan RejoinAfter = TimeSpan.FromSeconds(1);
-
     private static readonly TimeSpan LeaderTimeout = TimeSpan.FromSeconds(10);
 
     private readonly NodeHostOptions _options;
@@ -51,6 +49,10 @@ internal sealed class ClusterMembership : IAsyncDisposable
 
     /// <summary>The current members.</summary>
     public MembershipView View { get; } = new();
+
+    /// <summary>On slowed cores, joining takes seconds of a container's quota, and members time out while they wait for each other. Without
+    /// a longer pause, they would keep removing each other and starve their nodes.</summary>
+    private TimeSpan RejoinAfter => TimeSpan.FromSeconds(_options.Experiment.Live.HardwareSlowdown);
 
     /// <summary>Checks that the port for membership is free. Akka would report a conflict only in its log.</summary>
     /// <exception cref="ListenException">The node cannot listen on the port.</exception>
