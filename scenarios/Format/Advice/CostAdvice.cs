@@ -25,7 +25,7 @@ internal static class CostAdvice
             + "finality and CPU time are far too low")}. {Remedy}");
         string? version = experiment.Costs.Release;
         bool isOfAnotherNode = version is not null && !ReferenceTables.ReleasesWithSameCosts.Contains(version, StringComparer.Ordinal);
-        // The default is no calibration of the user's that could be repeated. Reports name its release beside its name.
+        // Users cannot measure the default table again, so it causes no warning. Reports still name its release.
         bool isDefault = (version, experiment.Costs.Machine) == ReferenceTables.OriginOfDefault;
         warnings.When(isOfAnotherNode && !isDefault, "costs.other-release",
             $"The cost table {name} was measured with the node of release {version}, and this is {ProgramRelease.Version}. {Remedy}");

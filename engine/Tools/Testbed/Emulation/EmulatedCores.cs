@@ -50,11 +50,11 @@ internal sealed class EmulatedCores(ExperimentDefinition experiment, ContainerBu
     }
 
     /// <summary>Sets the quotas of containers and hosts.</summary>
-    /// <param name="spared">Containers that get no quota for now. Nor do their hosts.</param>
+    /// <param name="spared">Containers that get no quota for now. Their hosts get no quota either.</param>
     public void Impose(IReadOnlyCollection<Container> spared)
     {
         Host[] sparedHosts = [.. spared.Select(_deployment.HostOf).OfType<Host>()];
-        // The kernel refuses a quota above that of the outer group, so hosts are freed first and limited last.
+        // A container's quota may not exceed its host's quota, so hosts are freed first and limited last.
         foreach (Host host in sparedHosts)
             budgets.Hosts.GetValueOrDefault(host.Id)?.SetCores(ContainerBudgets.UnlimitedCores);
         foreach (Container container in spared)

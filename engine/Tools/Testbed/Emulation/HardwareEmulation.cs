@@ -115,7 +115,7 @@ internal sealed class HardwareEmulation : IAsyncDisposable
     private void Step()
     {
         HashSet<NodeThread> running = NodeThread.Of(_budgets.Processes);
-        // The new threads of a container in which a node starts are taken up when it has started.
+        // While a node starts, the new threads of its container get no quota. A later step limits them.
         running.RemoveWhere(thread => !_threads.Contains(thread) && _starting.Exists(container => container.Id == thread.Container));
         foreach (NodeThread started in running.Except(_threads))
         {

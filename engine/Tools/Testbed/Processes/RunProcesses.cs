@@ -41,7 +41,7 @@ internal sealed class RunProcesses
     {
         NodeId[] nodes = [.. experiment.Deployment.AllNodes];
         double setUpBytes = (double)experiment.SetUp.RecordBytes * nodes.Count(node => node.Role != NodeRole.Slim);
-        // A restarted node reads its files from the slowed disk. Two seconds of that disk are a guess.
+        // A restarted node reads its files from the slowed disk. We guess that this takes two seconds at full speed.
         var slowedReads = TimeSpan.FromSeconds(2 * (experiment.Live.HardwareSlowdown - 1));
         return (StartTime * Math.Max(1, nodes.Length / (8.0 * Environment.ProcessorCount))) + slowedReads
             + TimeSpan.FromSeconds(Math.Min(setUpBytes / SetUpBytesPerSecond, TimeSpan.SecondsPerDay));
