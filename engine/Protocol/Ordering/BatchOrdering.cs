@@ -59,6 +59,9 @@ public sealed class BatchOrdering
     /// <summary>The last applied index.</summary>
     public LogIndex AppliedIndex => _applied.Index;
 
+    /// <summary>How many entries and references the searches for missing bodies have looked at.</summary>
+    internal long Searched => _gate.Searched + _sequencer.Searched;
+
     private bool Leads => _core.IsLeading;
 
     /// <summary>Continues from what earlier incarnations stored. Call this once, before any other input.</summary>
@@ -244,11 +247,11 @@ public sealed class BatchOrdering
         {
             if (!_settings.WritesBodies)
                 _sequencer.ProposeAllReady();
-            _sequencer.PullAll(now);
+            _sequencer.Check(now);
         }
         else if (_gate.IsWaiting)
         {
-            _gate.Retry(now);
+            _gate.Check(now);
             if (_gate.IsWaiting)
                 _exchange.CheckLater();
         }

@@ -54,6 +54,9 @@ internal sealed class Member : ICoreEnvironment
 
     public bool Leads => _core.IsLeading;
 
+    /// <summary>How many entries and references the searches for missing bodies have looked at.</summary>
+    public long Searched => _ordering.Searched;
+
     /// <summary>The entries in the log, durable or not.</summary>
     public IEnumerable<LogEntry> Log
     {

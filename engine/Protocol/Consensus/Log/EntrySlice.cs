@@ -57,6 +57,15 @@ public readonly record struct EntrySlice : IReadOnlyList<LogEntry>
         return new(entries, 0, entries.Length);
     }
 
+    /// <summary>The entries from a position on, without a copy.</summary>
+    /// <param name="count">How many entries to leave out, from 0 to <see cref="Count"/>.</param>
+    internal EntrySlice After(int count)
+    {
+        ArgumentOutOfRangeException.ThrowIfNegative(count);
+        ArgumentOutOfRangeException.ThrowIfGreaterThan(count, Count);
+        return count == Count ? Empty : new(_storage!, _offset + count, Count - count);
+    }
+
     /// <summary>Iterates without allocating.</summary>
     public Enumerator GetEnumerator() => new(this);
 

@@ -61,6 +61,6 @@ public abstract record EntryMessage(
     {
         PreviousIndex = Entries[count - 1].Index,
         PreviousTerm = Entries[count - 1].Term,
-        Entries = EntrySlice.Of([.. Entries.Skip(count)]),
+        Entries = Entries.After(count),
     };
 }

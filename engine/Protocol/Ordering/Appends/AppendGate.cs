@@ -14,9 +14,13 @@ internal sealed class AppendGate(
     OrderingSettings settings, IOrderingCore core, BodyTable bodies, BodyExchange exchange, AppliedBatches applied)
 {
     private readonly Queue<ParkedAppend> _parked = new();
+    private readonly SearchPace _pace = new(settings.Constants);
 
     /// <summary>Whether any append waits.</summary>
     public bool IsWaiting => _parked.Count > 0;
+
+    /// <summary>How many entries the searches for missing bodies have looked at.</summary>
+    public long Searched => _pace.Searched;
 
     /// <summary>Whether all committed entries are applied. Applying then frees no memory, so the node must accept one more body. Later
     /// entries do not count: only the append that waits here may tell that they are committed, or replace them.</summary>
@@ -42,7 +46,7 @@ internal sealed class AppendGate(
     {
         if (!_parked.TryPeek(out ParkedAppend? first))
             return;
-        if (IsNamedBy(first.Append, held.Reference.Id))
+        if (first.Names(held.Reference.Id))
             exchange.Awaited(held, first.Arrived);
         Retry(now);
     }
@@ -54,22 +58,31 @@ internal sealed class AppendGate(
         Pull(now);
     }
 
-    /// <summary>Requests the missing bodies that are due.</summary>
+    /// <summary>Does the same as <see cref="Retry"/> for the timer, however long the last search was.</summary>
+    public void Check(VirtualTime now)
+    {
+        _pace.Reset();
+        Retry(now);
+    }
+
+    /// <summary>Requests the missing bodies that are due. After a long search, that may wait for later calls.</summary>
     public void Pull(VirtualTime now)
     {
+        if (!_pace.TryBegin())
+            return;
         // A leader that has compacted its log no longer has these bodies. It sends a snapshot instead, but only once it learns where this
         // log ends: from the answer to its next append, which now leaves a gap.
         if (_parked.TryPeek(out ParkedAppend? first) && exchange.IsInVain(first.Append, now))
             Clear();
         else
-            exchange.PullFor(_parked, applied.Index, IsIdle, now);
+            exchange.PullFor(_parked, _pace, applied.Index, IsIdle, now);
     }
 
     /// <summary>Drops all waiting appends; their leader sends the entries again.</summary>
     public void Clear()
     {
         _parked.Clear();
-        exchange.ForgetPulls();
+        ForgetSearches();
     }
 
     /// <summary>Whether a waiting append refers to a batch.</summary>
@@ -77,20 +90,16 @@ internal sealed class AppendGate(
     {
         foreach (ParkedAppend parked in _parked)
         {
-            if (IsNamedBy(parked.Append, id))
+            if (parked.Names(id))
                 return true;
         }
         return false;
     }
 
-    private static bool IsNamedBy(EntryMessage append, BatchId id)
+    private void ForgetSearches()
     {
-        foreach (LogEntry entry in append.Entries)
-        {
-            if (entry.Payload is BatchPayload batch && batch.Reference.Id == id)
-                return true;
-        }
-        return false;
+        exchange.ForgetPulls();
+        _pace.Reset();
     }
 
     private void Park(EntryMessage append, VirtualTime now)
@@ -124,7 +133,7 @@ internal sealed class AppendGate(
                 _parked.Dequeue();
                 // An outdated append passes without its bodies. Their requests would take up the window for good.
                 if (_parked.Count == 0)
-                    exchange.ForgetPulls();
+                    ForgetSearches();
                 Admit(append, now);
                 continue;
             }

@@ -102,19 +102,21 @@ internal sealed class BodyExchange(
     /// <summary>Requests the missing bodies of parked appends from the leader, in log order, within the limits on requested bytes and on
     /// held bytes.</summary>
     /// <param name="appends">The parked appends.</param>
+    /// <param name="pace">Counts the entries that the search looks at.</param>
     /// <param name="applied">The last applied index.</param>
     /// <param name="isIdle">Whether everything in the log is applied. Applying then frees no memory, so one body may be requested beyond
     /// the budget.</param>
     /// <param name="now">The current time.</param>
-    public void PullFor(Queue<ParkedAppend> appends, LogIndex applied, bool isIdle, VirtualTime now)
+    public void PullFor(Queue<ParkedAppend> appends, SearchPace pace, LogIndex applied, bool isIdle, VirtualTime now)
     {
         var missing = new List<BatchReference>();
-        CollectMissing(appends, applied, isIdle, now, missing);
+        CollectMissing(appends, pace, applied, isIdle, now, missing);
         if (missing.Count > 0)
             output(new PullBodies(appends.Peek().Append.From, missing));
     }
 
-    private void CollectMissing(Queue<ParkedAppend> appends, LogIndex applied, bool isIdle, VirtualTime now, List<BatchReference> missing)
+    private void CollectMissing(
+        Queue<ParkedAppend> appends, SearchPace pace, LogIndex applied, bool isIdle, VirtualTime now, List<BatchReference> missing)
     {
         Duration grace = _lateness.PullDelay;
         long room = settings.BodyBudget.Bytes - bodies.HeldBytes - _pulls.Bytes;
@@ -128,6 +130,7 @@ internal sealed class BodyExchange(
             bool waited = !settings.WritesBodies || now - parked.Arrived >= grace;
             for (int i = 0; i < parked.Append.Entries.Count; i++)
             {
+                pace.Count();
                 if (parked.Append.Entries[i].Payload is not BatchPayload { Body: null, Reference: var reference }
                     || bodies.HasBody(reference.Id))
                     continue;
@@ -166,7 +169,7 @@ internal sealed class BodyExchange(
         if (pending.Count == 0)
             return null;
         CheckLater();
-        if (pending.HasAllBodies(bodies.Losses))
+        if (pending.HasAllBodies(bodies.Losses) || !pending.Pace.TryBegin())
             return null;
         List<PendingReference> due = Due(pending, isIdle, now);
         if (due.Count == 0)
@@ -191,6 +194,7 @@ internal sealed class BodyExchange(
         bool allHere = true;
         foreach (PendingReference waiting in pending.Values)
         {
+            pending.Pace.Count();
             if (bodies.HasBody(waiting.Reference.Id))
                 continue;
             allHere = false;

@@ -1,16 +1,21 @@
 using Aurigraph.Ordering.Batches;
+using Aurigraph.Ordering.Bodies;
 using Aurigraph.Units;
 
 namespace Aurigraph.Ordering.Proposals;
 
 /// <summary>The references of one origin that wait at the leader, by sequence. Remembers when all their bodies were present, so that the
 /// search for missing bodies need not scan all references each time.</summary>
-internal sealed class PendingReferences : SortedList<long, PendingReference>
+/// <param name="constants">Those that a simulation has lowered; null for none.</param>
+internal sealed class PendingReferences(NodeConstants? constants = null) : SortedList<long, PendingReference>
 {
     private bool _hasAllBodies = true;
     private BatchId _reportedGap;
     private VirtualTime _gapReportedAt;
     private long _losses;
+
+    /// <summary>Decides how often these references are searched for missing bodies.</summary>
+    public SearchPace Pace { get; } = new(constants ?? NodeConstants.Usual);
 
     /// <summary>Returns the reference with the lowest sequence, without an enumerator. There must be one.</summary>
     public KeyValuePair<long, PendingReference> First() => new(GetKeyAtIndex(0), GetValueAtIndex(0));

@@ -17,11 +17,16 @@ internal sealed class ProposalSequencer(
 
     private readonly int _pendingMax = settings.Constants.Of(NodeConstant.PendingReferences, MaxPendingPerOrigin);
 
-    private readonly Dictionary<NodeId, PendingReferences> _pending = settings.Origins.ToDictionary(o => o, _ => new PendingReferences());
+    private readonly Dictionary<NodeId, PendingReferences> _pending =
+        settings.Origins.ToDictionary(o => o, _ => new PendingReferences(settings.Constants));
+
     private readonly InFlightLimit _flight = new(settings.MaxInFlight, settings.Origins.Count, output);
 
     // Bodies that are being read from disk.
     private readonly HashSet<BatchId> _fetching = [];
+
+    /// <summary>How many references the searches for missing bodies have looked at.</summary>
+    public long Searched => _pending.Values.Sum(pending => pending.Pace.Searched);
 
     private bool IsIdle => core.LastIndex == applied.Index;
 
@@ -86,6 +91,14 @@ internal sealed class ProposalSequencer(
     {
         for (int i = 0; i < settings.Origins.Count; i++)
             Pull(settings.Origins[i], now);
+    }
+
+    /// <summary>Does the same as <see cref="PullAll"/> for the timer, however long the last searches were.</summary>
+    public void Check(VirtualTime now)
+    {
+        foreach (PendingReferences pending in _pending.Values)
+            pending.Pace.Reset();
+        PullAll(now);
     }
 
     /// <summary>Frees the place of an applied batch among those in flight. Origins with waiting references take turns to use it.</summary>
