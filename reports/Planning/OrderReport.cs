@@ -12,7 +12,7 @@ internal static class OrderReport
     private const int BillRowsMax = 6;
     private const int RisksShown = 3;
 
-    /// <summary>The bill, what confirms it, and its worst risk.</summary>
+    /// <summary>The bill, what confirms it, and its foremost risks.</summary>
     public static IEnumerable<Block> InTerminal(PlanAnswer answer, Order order)
     {
         (Plan design, Bill bill) = (order.Design, order.Design.Bill);
@@ -28,14 +28,15 @@ internal static class OrderReport
             new(design.Trial is null ? "calculated" : "simulated", OrderWords.Simulation(order)),
             new("memory", OrderWords.Memory(design)),
             new("clients", OrderWords.Clients(design)),
-            new("risk", OrderRisks.Of(design, answer.Rules).First()),
+            .. OrderRisks.Foremost(design, answer.Rules).Select(risk => new Fact("risk", risk)),
         ]));
     }
 
     /// <summary>What a terminal adds with the details.</summary>
     public static IEnumerable<Block> Details(PlanAnswer answer, Order order) =>
     [
-        Facts.OfSummary(OrderRisks.Of(order.Design, answer.Rules).Skip(1).Select(risk => new Fact("risk", risk))),
+        Facts.OfSummary(OrderRisks.Of(order.Design, answer.Rules).Except(OrderRisks.Foremost(order.Design, answer.Rules))
+            .Select(risk => new Fact("risk", risk))),
         Facts.OfSummary(Conditions(order)),
         .. Tables(answer, order).Prepend(OrderTables.Predictions(order)).Select(table => new Section(table)),
     ];

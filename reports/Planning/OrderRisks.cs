@@ -12,6 +12,16 @@ internal static class OrderRisks
     /// <summary>A spread placement group of EC2 takes this many machines in a zone.</summary>
     private const int SpreadGroupMax = 7;
 
+    /// <summary>The usual margin has failed with real processes at twice this rate; see docs/trust/accuracy.md. Where it begins to fail is
+    /// a guess: about the highest rate that has run at full speed.</summary>
+    private const double UsualMarginTpsMax = 250_000;
+
+    /// <summary>The highest use of a resource with which a design above that rate has been confirmed.</summary>
+    private const double ConfirmedUtilisation = 0.5;
+
+    /// <summary>The risks that even a short summary must name: the worst one, and a margin that is known to be too small.</summary>
+    public static IEnumerable<string> Foremost(Plan design, PlanRules rules) => Of(design, rules).Take(1).Union(ThinMargin(design, rules));
+
     /// <summary>Whole sentences, the worst first: losing data, then stopping, then missing the target. There is at least one.</summary>
     public static IEnumerable<string> Of(Plan design, PlanRules rules)
     {
@@ -31,6 +41,8 @@ internal static class OrderRisks
         }
         if (Tolerance.Indispensable(design.Experiment).ToList() is [_, ..] stoppers)
             yield return $"The loss of {OrderWords.AnyOf(stoppers)} stops the network{Spare(deployment)}.";
+        foreach (string margin in ThinMargin(design, rules))
+            yield return margin;
         if (ArchiveWords.Refill(design) is { Length: > 0 } refill)
             yield return refill;
         if (TcpBuffers.Of(design.Experiment, design.Target.Tps) is { } buffers)
@@ -58,6 +70,18 @@ internal static class OrderRisks
             yield return "Finality leaves out the way from a gateway to a node in another region, which adds a round trip.";
         if (lines.Any(line => line is { Disk: { Provisioned: null, IsErasedByStop: false }, Users.Count: > 0 }))
             yield return "Local disks are lost with their machine, and several disks of one machine are striped without redundancy.";
+    }
+
+    /// <summary>Returns one risk if real processes have failed at such a rate with such a margin, and otherwise none.</summary>
+    private static IEnumerable<string> ThinMargin(Plan design, PlanRules rules)
+    {
+        bool isOwnNode = design.Experiment.Costs is { Node.IsStated: true, Software: null };
+        bool hasConfirmedMargin = rules is { UtilisationMax: <= ConfirmedUtilisation, Survive: not null };
+        if (isOwnNode && design.Target.Tps > UsualMarginTpsMax && !hasConfirmedMargin)
+        {
+            yield return "The margin may be too small: at 500,000 TPS, real validators needed up to 2.2 times the projected CPU "
+                + "time in slow motion. They kept up in a design that was planned with --max-utilisation 50% and --survive node.";
+        }
     }
 
     private static string Placement(Deployment deployment) => deployment.Hosts.Count <= SpreadGroupMax ? "a spread placement group"

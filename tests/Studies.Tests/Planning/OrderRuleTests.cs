@@ -98,6 +98,21 @@ public sealed class OrderRuleTests
         Assert.Equal(needsMore, OrderRisks.Of(plan, Kept).Any(risk => risk.Contains("net.ipv4.tcp_wmem", StringComparison.Ordinal)));
     }
 
+    [Theory]
+    [InlineData(200_000, 0.8, null, false)]
+    [InlineData(500_000, 0.8, null, true)]
+    [InlineData(500_000, 0.8, LossUnit.Node, true)]
+    [InlineData(500_000, 0.5, null, true)]
+    [InlineData(500_000, 0.5, LossUnit.Node, false)]
+    public void A_summary_warns_of_a_margin_with_which_real_processes_have_failed(double tps, double use, LossUnit? survive, bool warns)
+    {
+        Plan plan = Cheapest(Load(Plain), 1_000, Kept) with { Target = Target(tps) };
+
+        IEnumerable<string> risks = OrderRisks.Foremost(plan, Kept with { UtilisationMax = use, Survive = survive });
+
+        Assert.Equal(warns, risks.Any(risk => risk.StartsWith("The margin may be too small", StringComparison.Ordinal)));
+    }
+
     [Fact]
     public void Disks_that_a_stop_erases_are_the_first_risk_of_an_order_that_allows_them()
     {
