@@ -1,5 +1,6 @@
 using System.Diagnostics;
 using System.Text.RegularExpressions;
+using Aurigraph.Experiment;
 using Aurigraph.Scenarios;
 using Aurigraph.Scenarios.Shrinking;
 
@@ -33,7 +34,7 @@ public sealed partial class Shrinker(string property, string? directory, TimeSpa
             IReadOnlyList<Func<string>> steps = ScenarioReductions.Of(smallest.Scenario);
             for (int i = 0; i < steps.Count && !IsOver();)
             {
-                if (FailingUnlessCancelled(steps[i](), smallest.Seed, cancellation) is not { } smaller)
+                if (FailingUnlessCancelled(steps[i](), smallest, cancellation) is not { } smaller)
                 {
                     i++;
                     continue;
@@ -50,11 +51,11 @@ public sealed partial class Shrinker(string property, string? directory, TimeSpa
         bool IsOver() => cancellation.IsCancellationRequested || _watch.Elapsed >= limit;
     }
 
-    private SeedRun? FailingUnlessCancelled(string yaml, ulong seed, CancellationToken cancellation)
+    private SeedRun? FailingUnlessCancelled(string yaml, SeedRun smallest, CancellationToken cancellation)
     {
         try
         {
-            return Failing(yaml, seed, cancellation);
+            return Failing(yaml, smallest, cancellation);
         }
         catch (OperationCanceledException)
         {
@@ -63,10 +64,11 @@ public sealed partial class Shrinker(string property, string? directory, TimeSpa
     }
 
     /// <summary>Runs a candidate. Returns the first run in which the property breaks, or null.</summary>
-    private SeedRun? Failing(string yaml, ulong seed, CancellationToken cancellation)
+    private SeedRun? Failing(string yaml, SeedRun smallest, CancellationToken cancellation)
     {
-        if (Valid(yaml) is not { } valid)
+        if (Valid(yaml) is not { } valid || IsLarger(Read(valid, null).Experiment!, Read(smallest.Scenario, null).Experiment!))
             return null;
+        ulong seed = smallest.Seed;
         for (ulong i = 0; i < SeedsPerCandidate && !cancellation.IsCancellationRequested; i++)
         {
             Runs++;
@@ -76,6 +78,13 @@ public sealed partial class Shrinker(string property, string? directory, TimeSpa
         }
         return null;
     }
+
+    /// <summary>A removed key takes its default, such as a million accounts. That shortens the file, but the run is then harder to
+    /// understand, and each further candidate may take minutes.</summary>
+    private static bool IsLarger(ExperimentDefinition candidate, ExperimentDefinition before) =>
+        candidate.Deployment.AllNodes.Count() > before.Deployment.AllNodes.Count()
+        || candidate.Workload.Accounts.Count > before.Workload.Accounts.Count
+        || candidate.Workload.PeakRate > before.Workload.PeakRate;
 
     /// <summary>Returns the scenario if it is valid, perhaps without faults whose nodes or times no longer exist; otherwise null.</summary>
     private string? Valid(string yaml)

@@ -35,6 +35,8 @@ public sealed class SmallBankTests : IDisposable
         Assert.Matches("VIOLATION: application: .*amalgamate", small.Error);
         Assert.True(new FileInfo(_folder["seed-1.small.yaml"]).Length < new FileInfo(_folder["seed-1.yaml"]).Length);
         Assert.DoesNotContain("faults", await File.ReadAllTextAsync(_folder["seed-1.small.yaml"]), StringComparison.Ordinal);
+        // Without this key, the scenario would have a million accounts.
+        Assert.Contains("accounts:", await File.ReadAllTextAsync(_folder["seed-1.small.yaml"]), StringComparison.Ordinal);
     }
 
     [Fact]
