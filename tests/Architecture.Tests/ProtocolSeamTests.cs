@@ -14,7 +14,7 @@ public sealed class ProtocolSeamTests
             "engine/Tools/Fuzzing/Cores/", "tests/PlantedFaults/",
             // These tests need some protocol, and play its other members or write its records.
             "tests/Contracts.Tests/Storage/GivenLog.cs", "tests/Node.Tests/", "tests/Storage.Tests/Crashes/CrashWriter.cs",
-            "tests/Hosts/Engine/",
+            "tests/Hosts/Engine/", "tests/Ordering.Tests/CatchUpTests.cs",
         ]),
         ("Sequencer", ["tests/Consensus.Tests/Sequencer/", "tests/Node.Tests/Wire/GivenMessages.cs"]),
     ];
