@@ -80,4 +80,4 @@ thresholds:
   - lost == 0
   - committedTps >= 989612
   - finality.p95 < 200ms
-mempool: { maxBytes: 43MB }
+mempool: { maxBytes: 42MB }

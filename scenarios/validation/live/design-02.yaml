@@ -7,18 +7,17 @@ drain: 3s
 deployment:
   hosts: [{ id: here, cores: 2, memory: 25273MB }]
   containers:
-    - { role: validator, count: 5, nodes: 1, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
-    - { role: business, count: 1, nodes: 1, cores: 0.7, memory: 1GB, host: here, cpuLimit: quota }
-    - { role: slim, count: 1, nodes: 1, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
+    - { role: validator, count: 1, nodes: 5, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
+    - { role: business, count: 1, nodes: 2, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
 network: { nic: 25Gbps, default: { latency: 10us }, local: { latency: 10us, bandwidth: 25Gbps } }
 consensus: { electionTimeout: 2s, heartbeat: 100ms, dissemination: leader }
-batching: { maxDelay: 5ms }
-storage: { state: memory, cache: 32MB, writeBuffer: 8MB }
-crypto: { scheme: ed25519 }
+batching: { maxDelay: 8ms }
+storage: { state: memory, cache: 32MB, writeBuffer: 64MB }
+crypto: { scheme: none }
 costs: costs.yaml
 runtime: { start: cold }
 workload:
   client: { protocol: grpc-batch, host: here }
-  transactionSize: 250B
-  accounts: { count: 300000 }
-  stages: [ { rate: 0/s, for: 4s }, { rate: 375/s, for: rest } ]
+  transactionSize: 1500B
+  accounts: { count: 30000 }
+  stages: [ { rate: 0/s, for: 4s }, { rate: 3246/s, for: rest } ]

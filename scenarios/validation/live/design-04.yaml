@@ -7,18 +7,19 @@ drain: 0s
 deployment:
   hosts: [{ id: here, cores: 2, memory: 25273MB }]
   containers:
-    - { role: validator, count: 1, nodes: 1, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
-    - { role: business, count: 1, nodes: 1, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
-    - { role: slim, count: 1, nodes: 1, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
+    - { role: validator, count: 1, nodes: 3, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
+    - { role: business, count: 1, nodes: 2, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
+    - { role: slim, count: 1, nodes: 3, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
 network: { nic: 25Gbps, default: { latency: 10us }, local: { latency: 10us, bandwidth: 25Gbps } }
-consensus: { electionTimeout: 2s, heartbeat: 200ms, dissemination: parallel }
-batching: { maxDelay: 8ms }
-storage: { state: memory, cache: 8MB, writeBuffer: 16MB, checkpointInterval: 4s, nonces: ordered }
-crypto: { scheme: none }
+consensus: { electionTimeout: 2s, heartbeat: 100ms, dissemination: parallel }
+batching: { maxDelay: 32ms }
+storage: { state: memory, cache: 8MB, writeBuffer: 64MB }
+crypto: { scheme: ed25519 }
 costs: costs.yaml
 runtime: { start: cold }
 workload:
-  client: { protocol: grpc-batch, host: here }
+  client: { protocol: driver, host: here }
   transactionSize: 128B
-  accounts: { count: 1000000 }
-  stages: [ { rate: 581861/s, for: rest } ]
+  accounts: { count: 30000 }
+  stages: [ { rate: 12276/s, for: rest } ]
+node: { threads: 1 }

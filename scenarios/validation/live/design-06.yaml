@@ -7,17 +7,18 @@ drain: 3s
 deployment:
   hosts: [{ id: here, cores: 2, memory: 25273MB }]
   containers:
-    - { role: validator, count: 1, nodes: 3, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
+    - { role: validator, count: 3, nodes: 1, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
     - { role: business, count: 1, nodes: 1, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
-network: { nic: 25Gbps, default: { latency: 10us }, local: { latency: 10us, bandwidth: 25Gbps } }
-consensus: { electionTimeout: 2s, heartbeat: 50ms, dissemination: parallel }
-batching: { maxDelay: 18ms }
-storage: { state: disk, cache: 8MB, writeBuffer: 64MB }
-crypto: { scheme: none }
+network: { nic: 25Gbps, default: { latency: 2ms }, local: { latency: 2ms, bandwidth: 25Gbps } }
+consensus: { electionTimeout: 2s, heartbeat: 200ms, dissemination: parallel }
+batching: { maxDelay: 5ms }
+storage: { state: disk, cache: 8MB, writeBuffer: 8MB }
+crypto: { scheme: ed25519 }
 costs: costs.yaml
 runtime: { start: cold }
 workload:
-  client: { protocol: driver, host: here }
+  client: { protocol: grpc, host: here }
   transactionSize: 600B
-  accounts: { count: 30000 }
-  stages: [ { rate: 0/s, for: 4s }, { rate: 6420/s, for: rest } ]
+  accounts: { count: 300000 }
+  stages: [ { rate: 0/s, for: 4s }, { rate: 375/s, for: rest } ]
+live: { emulateNetwork: true }

@@ -7,19 +7,19 @@ drain: 0s
 deployment:
   hosts: []
   containers:
-    - { role: validator, count: 1, nodes: 3, cores: 2, memory: 1GB }
+    - { role: validator, count: 1, nodes: 7, cores: 2, memory: 1GB }
     - { role: business, count: 1, nodes: 1, cores: 2, memory: 1GB }
-network: { nic: 23.3Mbps, default: { latency: 10us }, local: { latency: 10us, bandwidth: 25Gbps } }
+network: { nic: 25Gbps, default: { latency: 10us }, local: { latency: 10us, bandwidth: 25Gbps } }
 consensus: { electionTimeout: 2s, heartbeat: 50ms, dissemination: parallel }
-batching: { maxDelay: 52ms, maxTransactions: 200 }
-storage: { state: memory, cache: 8MB, writeBuffer: 64MB }
+batching: { maxDelay: 33ms, maxTransactions: 200 }
+storage: { state: memory, cache: 32MB, writeBuffer: 64MB }
 crypto: { scheme: none }
-costs: costs.yaml
+costs: { base: costs.yaml, diskBandwidth: 3.58MB/s }
 runtime: { start: cold }
 workload:
-  client: { protocol: driver }
-  transactionSize: 128B
+  client: { protocol: grpc-batch }
+  transactionSize: 600B
   accounts: { count: 30000 }
-  stages: [ { rate: 15120/s, for: rest } ]
+  stages: [ { rate: 723/s, for: rest } ]
 live: { emulateHardware: true }
 mempool: { maxTransactions: 1K }

@@ -8,16 +8,17 @@ deployment:
   hosts: [{ id: here, cores: 2, memory: 25273MB }]
   containers:
     - { role: validator, count: 1, nodes: 7, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
-    - { role: business, count: 1, nodes: 2, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
+    - { role: business, count: 1, nodes: 1, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
+    - { role: slim, count: 1, nodes: 3, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
 network: { nic: 25Gbps, default: { latency: 10us }, local: { latency: 10us, bandwidth: 25Gbps } }
-consensus: { electionTimeout: 2s, heartbeat: 200ms, dissemination: parallel }
-batching: { maxDelay: 10ms }
-storage: { state: disk, cache: 8MB, writeBuffer: 16MB }
-crypto: { scheme: none }
+consensus: { electionTimeout: 2s, heartbeat: 50ms, dissemination: leader }
+batching: { maxDelay: 14ms }
+storage: { state: memory, cache: 32MB, writeBuffer: 16MB }
+crypto: { scheme: ed25519 }
 costs: costs.yaml
 runtime: { start: cold }
 workload:
-  client: { protocol: grpc, host: here }
+  client: { protocol: driver, host: here }
   transactionSize: 128B
   accounts: { count: 100000 }
-  stages: [ { rate: 0/s, for: 4s }, { rate: 392/s, for: rest } ]
+  stages: [ { rate: 0/s, for: 4s }, { rate: 2081/s, for: rest } ]

@@ -9,18 +9,18 @@ deployment:
   containers:
     - { role: validator, count: 3, nodes: 1, cores: 2, memory: 1GB }
     - { role: business, count: 1, nodes: 1, cores: 2, memory: 1GB }
-    - { role: slim, count: 1, nodes: 1, cores: 2, memory: 1GB }
+    - { role: slim, count: 1, nodes: 3, cores: 2, memory: 1GB }
 network: { nic: 25Gbps, default: { latency: 10us }, local: { latency: 10us, bandwidth: 25Gbps } }
 consensus: { electionTimeout: 2s, heartbeat: 200ms, dissemination: parallel }
-batching: { maxDelay: 32ms, maxTransactions: 200 }
-storage: { state: disk, cache: 8MB, writeBuffer: 8MB }
+batching: { maxDelay: 41ms, maxTransactions: 200 }
+storage: { state: disk, cache: 32MB, writeBuffer: 16MB }
 crypto: { scheme: none }
-costs: { base: costs.yaml, diskReadIops: 1200/s }
+costs: { base: costs.yaml, diskReadIops: 921/s }
 runtime: { start: cold }
 workload:
-  client: { protocol: driver }
+  client: { protocol: grpc-batch }
   transactionSize: 250B
   accounts: { count: 500000 }
-  stages: [ { rate: 1316/s, for: rest } ]
+  stages: [ { rate: 1324/s, for: rest } ]
 live: { emulateHardware: true }
 mempool: { maxTransactions: 1K }

@@ -1,24 +1,24 @@
 schema: aurigraph.sim/1
 name: design-12
 seed: 12
-warmup: 18s
+warmup: 14s
 duration: 18s
 drain: 0s
 deployment:
   hosts: [{ id: here, cores: 2, memory: 25273MB }]
   containers:
     - { role: validator, count: 5, nodes: 1, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
-    - { role: business, count: 1, nodes: 2, cores: 0.51, memory: 1GB, host: here, cpuLimit: quota }
-    - { role: slim, count: 1, nodes: 3, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
+    - { role: business, count: 1, nodes: 1, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
+    - { role: slim, count: 1, nodes: 1, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
 network: { nic: 25Gbps, default: { latency: 10us }, local: { latency: 10us, bandwidth: 25Gbps } }
-consensus: { electionTimeout: 2s, heartbeat: 100ms, dissemination: leader }
-batching: { maxDelay: 7ms }
-storage: { state: disk, cache: 8MB, writeBuffer: 64MB }
-crypto: { scheme: ed25519 }
+consensus: { electionTimeout: 2s, heartbeat: 50ms, dissemination: leader }
+batching: { maxDelay: 50ms }
+storage: { state: memory, cache: 8MB, writeBuffer: 16MB, checkpointInterval: 4s, nonces: ordered }
+crypto: { scheme: none }
 costs: costs.yaml
 runtime: { start: cold }
 workload:
-  client: { protocol: grpc, host: here }
-  transactionSize: 250B
-  accounts: { count: 100000 }
-  stages: [ { rate: 1212/s, for: rest } ]
+  client: { protocol: grpc-batch, host: here }
+  transactionSize: 128B
+  accounts: { count: 1000000 }
+  stages: [ { rate: 291036/s, for: rest } ]

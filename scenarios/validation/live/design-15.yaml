@@ -9,17 +9,18 @@ deployment:
   containers:
     - { role: validator, count: 1, nodes: 4, cores: 2, memory: 1GB }
     - { role: business, count: 1, nodes: 2, cores: 2, memory: 1GB }
-network: { nic: 25Gbps, default: { latency: 10us }, local: { latency: 10us, bandwidth: 25Gbps } }
-consensus: { electionTimeout: 2s, heartbeat: 200ms, dissemination: leader }
-batching: { maxDelay: 30ms, maxTransactions: 200 }
-storage: { state: disk, cache: 32MB, writeBuffer: 16MB }
+    - { role: slim, count: 1, nodes: 1, cores: 2, memory: 1GB }
+network: { nic: 15.5Mbps, default: { latency: 10us }, local: { latency: 10us, bandwidth: 25Gbps } }
+consensus: { electionTimeout: 2s, heartbeat: 100ms, dissemination: leader }
+batching: { maxDelay: 31ms, maxTransactions: 200 }
+storage: { state: memory, cache: 8MB, writeBuffer: 8MB }
 crypto: { scheme: none }
-costs: { base: costs.yaml, diskReadIops: 672/s }
+costs: costs.yaml
 runtime: { start: cold }
 workload:
-  client: { protocol: grpc-batch }
+  client: { protocol: driver }
   transactionSize: 128B
-  accounts: { count: 500000 }
-  stages: [ { rate: 213/s, for: rest } ]
+  accounts: { count: 30000 }
+  stages: [ { rate: 27280/s, for: rest } ]
 live: { emulateHardware: true }
 mempool: { maxTransactions: 1K }

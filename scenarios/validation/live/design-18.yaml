@@ -7,19 +7,18 @@ drain: 3s
 deployment:
   hosts: [{ id: here, cores: 2, memory: 25273MB }]
   containers:
-    - { role: validator, count: 1, nodes: 4, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
-    - { role: business, count: 1, nodes: 1, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
-    - { role: slim, count: 1, nodes: 1, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
-network: { nic: 25Gbps, default: { latency: 2ms }, local: { latency: 2ms, bandwidth: 25Gbps } }
-consensus: { electionTimeout: 2s, heartbeat: 100ms, dissemination: parallel }
-batching: { maxDelay: 39ms }
-storage: { state: memory, cache: 8MB, writeBuffer: 16MB, checkpointInterval: 4s, nonces: ordered }
+    - { role: validator, count: 1, nodes: 1, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
+    - { role: business, count: 1, nodes: 1, cores: 0.7, memory: 1GB, host: here, cpuLimit: quota }
+network: { nic: 25Gbps, default: { latency: 5ms }, local: { latency: 5ms, bandwidth: 25Gbps } }
+consensus: { electionTimeout: 2s, heartbeat: 50ms, dissemination: parallel }
+batching: { maxDelay: 57ms }
+storage: { state: memory, cache: 32MB, writeBuffer: 8MB, checkpointInterval: 4s, nonces: ordered }
 crypto: { scheme: ed25519 }
 costs: costs.yaml
 runtime: { start: cold }
 workload:
-  client: { protocol: grpc-batch, host: here }
-  transactionSize: 250B
-  accounts: { count: 2000000 }
-  stages: [ { rate: 0/s, for: 4s }, { rate: 2081/s, for: rest } ]
+  client: { protocol: http, host: here }
+  transactionSize: 1500B
+  accounts: { count: 1000000 }
+  stages: [ { rate: 0/s, for: 4s }, { rate: 884/s, for: rest } ]
 live: { emulateNetwork: true }

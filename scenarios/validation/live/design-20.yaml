@@ -7,18 +7,17 @@ drain: 0s
 deployment:
   hosts: [{ id: here, cores: 2, memory: 25273MB }]
   containers:
-    - { role: validator, count: 1, nodes: 7, cores: 2, memory: 2GB, host: here, cpuLimit: quota }
-    - { role: business, count: 1, nodes: 1, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
-    - { role: slim, count: 1, nodes: 3, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
+    - { role: validator, count: 1, nodes: 1, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
+    - { role: business, count: 1, nodes: 2, cores: 0.43, memory: 1GB, host: here, cpuLimit: quota }
 network: { nic: 25Gbps, default: { latency: 10us }, local: { latency: 10us, bandwidth: 25Gbps } }
 consensus: { electionTimeout: 2s, heartbeat: 100ms, dissemination: parallel }
-batching: { maxDelay: 22ms }
-storage: { state: memory, cache: 32MB, writeBuffer: 8MB, checkpointInterval: 4s, nonces: ordered }
-crypto: { scheme: none }
+batching: { maxDelay: 8ms }
+storage: { state: disk, cache: 8MB, writeBuffer: 8MB }
+crypto: { scheme: ed25519 }
 costs: costs.yaml
 runtime: { start: cold }
 workload:
   client: { protocol: driver, host: here }
-  transactionSize: 250B
-  accounts: { count: 1000000 }
-  stages: [ { rate: 89495/s, for: rest } ]
+  transactionSize: 128B
+  accounts: { count: 300000 }
+  stages: [ { rate: 2044/s, for: rest } ]

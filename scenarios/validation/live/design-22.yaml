@@ -7,18 +7,18 @@ drain: 3s
 deployment:
   hosts: [{ id: here, cores: 2, memory: 25273MB }]
   containers:
-    - { role: validator, count: 1, nodes: 1, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
+    - { role: validator, count: 1, nodes: 3, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
     - { role: business, count: 1, nodes: 1, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
-network: { nic: 25Gbps, default: { latency: 5ms }, local: { latency: 5ms, bandwidth: 25Gbps } }
-consensus: { electionTimeout: 2s, heartbeat: 200ms, dissemination: leader }
-batching: { maxDelay: 40ms }
-storage: { state: disk, cache: 32MB, writeBuffer: 8MB }
+    - { role: slim, count: 1, nodes: 1, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
+network: { nic: 25Gbps, default: { latency: 10us }, local: { latency: 10us, bandwidth: 25Gbps } }
+consensus: { electionTimeout: 2s, heartbeat: 100ms, dissemination: leader }
+batching: { maxDelay: 31ms }
+storage: { state: disk, cache: 8MB, writeBuffer: 16MB }
 crypto: { scheme: none }
 costs: costs.yaml
 runtime: { start: cold }
 workload:
-  client: { protocol: http, host: here }
-  transactionSize: 128B
-  accounts: { count: 30000 }
-  stages: [ { rate: 0/s, for: 4s }, { rate: 2871/s, for: rest } ]
-live: { emulateNetwork: true }
+  client: { protocol: grpc, host: here }
+  transactionSize: 600B
+  accounts: { count: 100000 }
+  stages: [ { rate: 0/s, for: 4s }, { rate: 890/s, for: rest } ]

@@ -7,19 +7,17 @@ drain: 0s
 deployment:
   hosts: [{ id: here, cores: 2, memory: 25273MB }]
   containers:
-    - { role: validator, count: 1, nodes: 3, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
-    - { role: business, count: 1, nodes: 2, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
-    - { role: slim, count: 1, nodes: 1, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
+    - { role: validator, count: 1, nodes: 7, cores: 2, memory: 2GB, host: here, cpuLimit: quota }
+    - { role: business, count: 1, nodes: 1, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
 network: { nic: 25Gbps, default: { latency: 10us }, local: { latency: 10us, bandwidth: 25Gbps } }
 consensus: { electionTimeout: 2s, heartbeat: 200ms, dissemination: leader }
-batching: { maxDelay: 69ms }
-storage: { state: memory, cache: 8MB, writeBuffer: 16MB }
+batching: { maxDelay: 9ms }
+storage: { state: memory, cache: 32MB, writeBuffer: 16MB, checkpointInterval: 4s, nonces: ordered }
 crypto: { scheme: ed25519 }
 costs: costs.yaml
 runtime: { start: cold }
 workload:
   client: { protocol: grpc-batch, host: here }
-  transactionSize: 128B
-  accounts: { count: 30000 }
-  stages: [ { rate: 10123/s, for: rest } ]
-node: { threads: 1 }
+  transactionSize: 250B
+  accounts: { count: 2000000 }
+  stages: [ { rate: 11393/s, for: rest } ]

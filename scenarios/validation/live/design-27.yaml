@@ -7,20 +7,20 @@ drain: 0s
 deployment:
   hosts: []
   containers:
-    - { role: validator, count: 3, nodes: 1, cores: 2, memory: 1GB }
-    - { role: business, count: 1, nodes: 1, cores: 2, memory: 1GB }
-    - { role: slim, count: 1, nodes: 1, cores: 2, memory: 1GB }
-network: { nic: 25Gbps, default: { latency: 10us }, local: { latency: 10us, bandwidth: 25Gbps } }
-consensus: { electionTimeout: 2s, heartbeat: 100ms, dissemination: leader }
-batching: { maxDelay: 53ms, maxTransactions: 200 }
-storage: { state: disk, cache: 8MB, writeBuffer: 16MB }
+    - { role: validator, count: 1, nodes: 7, cores: 2, memory: 1GB }
+    - { role: business, count: 1, nodes: 2, cores: 2, memory: 1GB }
+    - { role: slim, count: 1, nodes: 3, cores: 2, memory: 1GB }
+network: { nic: 15.4Mbps, default: { latency: 10us }, local: { latency: 10us, bandwidth: 25Gbps } }
+consensus: { electionTimeout: 2s, heartbeat: 100ms, dissemination: parallel }
+batching: { maxDelay: 34ms, maxTransactions: 200 }
+storage: { state: memory, cache: 8MB, writeBuffer: 64MB }
 crypto: { scheme: none }
-costs: { base: costs.yaml, diskReadIops: 1058/s }
+costs: costs.yaml
 runtime: { start: cold }
 workload:
-  client: { protocol: grpc-batch }
+  client: { protocol: driver }
   transactionSize: 250B
-  accounts: { count: 500000 }
-  stages: [ { rate: 1184/s, for: rest } ]
+  accounts: { count: 30000 }
+  stages: [ { rate: 2167/s, for: rest } ]
 live: { emulateHardware: true }
 mempool: { maxTransactions: 1K }

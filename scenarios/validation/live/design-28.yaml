@@ -1,23 +1,24 @@
 schema: aurigraph.sim/1
 name: design-28
 seed: 28
-warmup: 14s
+warmup: 18s
 duration: 18s
 drain: 0s
 deployment:
   hosts: [{ id: here, cores: 2, memory: 25273MB }]
   containers:
     - { role: validator, count: 3, nodes: 1, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
-    - { role: business, count: 1, nodes: 1, cores: 0.61, memory: 1GB, host: here, cpuLimit: quota }
+    - { role: business, count: 1, nodes: 1, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
+    - { role: slim, count: 1, nodes: 3, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
 network: { nic: 25Gbps, default: { latency: 10us }, local: { latency: 10us, bandwidth: 25Gbps } }
 consensus: { electionTimeout: 2s, heartbeat: 200ms, dissemination: parallel }
-batching: { maxDelay: 19ms }
-storage: { state: disk, cache: 8MB, writeBuffer: 64MB }
+batching: { maxDelay: 28ms }
+storage: { state: disk, cache: 32MB, writeBuffer: 64MB }
 crypto: { scheme: ed25519 }
 costs: costs.yaml
 runtime: { start: cold }
 workload:
-  client: { protocol: grpc-batch, host: here }
+  client: { protocol: grpc, host: here }
   transactionSize: 250B
   accounts: { count: 100000 }
-  stages: [ { rate: 5043/s, for: rest } ]
+  stages: [ { rate: 4251/s, for: rest } ]

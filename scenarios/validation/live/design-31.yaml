@@ -7,19 +7,19 @@ drain: 0s
 deployment:
   hosts: []
   containers:
-    - { role: validator, count: 1, nodes: 1, cores: 2, memory: 1GB }
-    - { role: business, count: 1, nodes: 2, cores: 2, memory: 1GB }
-network: { nic: 16.8Mbps, default: { latency: 10us }, local: { latency: 10us, bandwidth: 25Gbps } }
-consensus: { electionTimeout: 2s, heartbeat: 50ms, dissemination: parallel }
-batching: { maxDelay: 28ms, maxTransactions: 200 }
-storage: { state: memory, cache: 32MB, writeBuffer: 64MB }
+    - { role: validator, count: 4, nodes: 1, cores: 2, memory: 1GB }
+    - { role: business, count: 1, nodes: 1, cores: 2, memory: 1GB }
+network: { nic: 25Gbps, default: { latency: 10us }, local: { latency: 10us, bandwidth: 25Gbps } }
+consensus: { electionTimeout: 2s, heartbeat: 200ms, dissemination: leader }
+batching: { maxDelay: 69ms, maxTransactions: 200 }
+storage: { state: memory, cache: 32MB, writeBuffer: 8MB }
 crypto: { scheme: none }
-costs: costs.yaml
+costs: { base: costs.yaml, diskBandwidth: 8MB/s }
 runtime: { start: cold }
 workload:
-  client: { protocol: driver }
-  transactionSize: 128B
+  client: { protocol: grpc-batch }
+  transactionSize: 600B
   accounts: { count: 30000 }
-  stages: [ { rate: 29640/s, for: rest } ]
+  stages: [ { rate: 23680/s, for: rest } ]
 live: { emulateHardware: true }
 mempool: { maxTransactions: 1K }

@@ -8,17 +8,17 @@ deployment:
   hosts: [{ id: here, cores: 2, memory: 25273MB }]
   containers:
     - { role: validator, count: 3, nodes: 1, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
-    - { role: business, count: 1, nodes: 1, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
-    - { role: slim, count: 1, nodes: 1, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
-network: { nic: 25Gbps, default: { latency: 10us }, local: { latency: 10us, bandwidth: 25Gbps } }
-consensus: { electionTimeout: 2s, heartbeat: 200ms, dissemination: parallel }
-batching: { maxDelay: 40ms }
-storage: { state: memory, cache: 32MB, writeBuffer: 16MB, checkpointInterval: 4s, nonces: ordered }
+    - { role: business, count: 1, nodes: 2, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
+network: { nic: 25Gbps, default: { latency: 5ms }, local: { latency: 5ms, bandwidth: 25Gbps } }
+consensus: { electionTimeout: 2s, heartbeat: 100ms, dissemination: leader }
+batching: { maxDelay: 20ms }
+storage: { state: disk, cache: 8MB, writeBuffer: 64MB }
 crypto: { scheme: none }
 costs: costs.yaml
 runtime: { start: cold }
 workload:
-  client: { protocol: driver, host: here }
-  transactionSize: 600B
-  accounts: { count: 1000000 }
-  stages: [ { rate: 34278/s, for: rest } ]
+  client: { protocol: grpc-batch, host: here }
+  transactionSize: 128B
+  accounts: { count: 30000 }
+  stages: [ { rate: 655/s, for: rest } ]
+live: { emulateNetwork: true }

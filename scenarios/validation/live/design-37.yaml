@@ -7,18 +7,17 @@ drain: 3s
 deployment:
   hosts: [{ id: here, cores: 2, memory: 25273MB }]
   containers:
-    - { role: validator, count: 1, nodes: 5, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
-    - { role: business, count: 1, nodes: 1, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
-    - { role: slim, count: 1, nodes: 3, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
+    - { role: validator, count: 1, nodes: 4, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
+    - { role: business, count: 1, nodes: 1, cores: 0.7, memory: 1GB, host: here, cpuLimit: quota }
 network: { nic: 25Gbps, default: { latency: 10us }, local: { latency: 10us, bandwidth: 25Gbps } }
-consensus: { electionTimeout: 2s, heartbeat: 50ms, dissemination: leader }
-batching: { maxDelay: 23ms }
-storage: { state: disk, cache: 8MB, writeBuffer: 64MB }
-crypto: { scheme: ed25519 }
+consensus: { electionTimeout: 2s, heartbeat: 50ms, dissemination: parallel }
+batching: { maxDelay: 51ms }
+storage: { state: memory, cache: 32MB, writeBuffer: 64MB }
+crypto: { scheme: ml-dsa-44 }
 costs: costs.yaml
 runtime: { start: cold }
 workload:
-  client: { protocol: grpc-batch, host: here }
-  transactionSize: 250B
-  accounts: { count: 100000 }
-  stages: [ { rate: 45/s, for: rest } ]
+  client: { protocol: grpc, host: here }
+  transactionSize: 1500B
+  accounts: { count: 300000 }
+  stages: [ { rate: 20/s, for: rest } ]

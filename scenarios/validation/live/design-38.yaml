@@ -7,18 +7,18 @@ drain: 3s
 deployment:
   hosts: [{ id: here, cores: 2, memory: 25273MB }]
   containers:
-    - { role: validator, count: 1, nodes: 4, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
+    - { role: validator, count: 3, nodes: 1, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
     - { role: business, count: 1, nodes: 1, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
-    - { role: slim, count: 1, nodes: 3, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
-network: { nic: 25Gbps, default: { latency: 10us }, local: { latency: 10us, bandwidth: 25Gbps } }
+network: { nic: 25Gbps, default: { latency: 5ms }, local: { latency: 5ms, bandwidth: 25Gbps } }
 consensus: { electionTimeout: 2s, heartbeat: 100ms, dissemination: leader }
-batching: { maxDelay: 6ms }
-storage: { state: memory, cache: 8MB, writeBuffer: 8MB }
+batching: { maxDelay: 57ms }
+storage: { state: disk, cache: 8MB, writeBuffer: 64MB }
 crypto: { scheme: ed25519 }
 costs: costs.yaml
 runtime: { start: cold }
 workload:
-  client: { protocol: driver, host: here }
+  client: { protocol: http, host: here }
   transactionSize: 250B
-  accounts: { count: 100000 }
-  stages: [ { rate: 0/s, for: 4s }, { rate: 2081/s, for: rest } ]
+  accounts: { count: 30000 }
+  stages: [ { rate: 0/s, for: 4s }, { rate: 1129/s, for: rest } ]
+live: { emulateNetwork: true }

@@ -7,19 +7,20 @@ drain: 0s
 deployment:
   hosts: []
   containers:
-    - { role: validator, count: 1, nodes: 5, cores: 2, memory: 1GB }
-    - { role: business, count: 1, nodes: 1, cores: 2, memory: 1GB }
-network: { nic: 11.4Mbps, default: { latency: 10us }, local: { latency: 10us, bandwidth: 25Gbps } }
-consensus: { electionTimeout: 2s, heartbeat: 50ms, dissemination: parallel }
-batching: { maxDelay: 27ms, maxTransactions: 200 }
-storage: { state: memory, cache: 8MB, writeBuffer: 8MB }
+    - { role: validator, count: 5, nodes: 1, cores: 2, memory: 1GB }
+    - { role: business, count: 1, nodes: 2, cores: 2, memory: 1GB }
+    - { role: slim, count: 1, nodes: 3, cores: 2, memory: 1GB }
+network: { nic: 25Gbps, default: { latency: 10us }, local: { latency: 10us, bandwidth: 25Gbps } }
+consensus: { electionTimeout: 2s, heartbeat: 100ms, dissemination: parallel }
+batching: { maxDelay: 25ms, maxTransactions: 200 }
+storage: { state: disk, cache: 8MB, writeBuffer: 64MB }
 crypto: { scheme: none }
-costs: costs.yaml
+costs: { base: costs.yaml, diskReadIops: 743/s }
 runtime: { start: cold }
 workload:
-  client: { protocol: driver }
+  client: { protocol: grpc-batch }
   transactionSize: 250B
-  accounts: { count: 30000 }
-  stages: [ { rate: 2252/s, for: rest } ]
+  accounts: { count: 500000 }
+  stages: [ { rate: 1107/s, for: rest } ]
 live: { emulateHardware: true }
 mempool: { maxTransactions: 1K }

@@ -7,19 +7,18 @@ drain: 3s
 deployment:
   hosts: [{ id: here, cores: 2, memory: 25273MB }]
   containers:
-    - { role: validator, count: 1, nodes: 7, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
-    - { role: business, count: 1, nodes: 2, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
+    - { role: validator, count: 1, nodes: 5, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
+    - { role: business, count: 1, nodes: 1, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
     - { role: slim, count: 1, nodes: 1, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
-network: { nic: 25Gbps, default: { latency: 2ms }, local: { latency: 2ms, bandwidth: 25Gbps } }
-consensus: { electionTimeout: 2s, heartbeat: 50ms, dissemination: leader }
-batching: { maxDelay: 14ms }
-storage: { state: disk, cache: 8MB, writeBuffer: 16MB }
-crypto: { scheme: ed25519 }
+network: { nic: 25Gbps, default: { latency: 10us }, local: { latency: 10us, bandwidth: 25Gbps } }
+consensus: { electionTimeout: 2s, heartbeat: 200ms, dissemination: leader }
+batching: { maxDelay: 20ms }
+storage: { state: memory, cache: 32MB, writeBuffer: 8MB }
+crypto: { scheme: none }
 costs: costs.yaml
 runtime: { start: cold }
 workload:
-  client: { protocol: grpc-batch, host: here }
+  client: { protocol: driver, host: here }
   transactionSize: 600B
   accounts: { count: 300000 }
-  stages: [ { rate: 0/s, for: 4s }, { rate: 229/s, for: rest } ]
-live: { emulateNetwork: true }
+  stages: [ { rate: 0/s, for: 4s }, { rate: 10126/s, for: rest } ]

@@ -7,20 +7,20 @@ drain: 0s
 deployment:
   hosts: []
   containers:
-    - { role: validator, count: 4, nodes: 1, cores: 2, memory: 1GB }
+    - { role: validator, count: 1, nodes: 3, cores: 2, memory: 1GB }
     - { role: business, count: 1, nodes: 1, cores: 2, memory: 1GB }
     - { role: slim, count: 1, nodes: 1, cores: 2, memory: 1GB }
 network: { nic: 25Gbps, default: { latency: 10us }, local: { latency: 10us, bandwidth: 25Gbps } }
 consensus: { electionTimeout: 2s, heartbeat: 200ms, dissemination: parallel }
 batching: { maxDelay: 39ms, maxTransactions: 200 }
-storage: { state: disk, cache: 32MB, writeBuffer: 16MB }
+storage: { state: memory, cache: 32MB, writeBuffer: 8MB }
 crypto: { scheme: none }
-costs: { base: costs.yaml, diskReadIops: 1368/s }
+costs: { base: costs.yaml, diskBandwidth: 4.65MB/s }
 runtime: { start: cold }
 workload:
-  client: { protocol: grpc-batch }
-  transactionSize: 128B
-  accounts: { count: 500000 }
-  stages: [ { rate: 1945/s, for: rest } ]
+  client: { protocol: driver }
+  transactionSize: 600B
+  accounts: { count: 30000 }
+  stages: [ { rate: 3032/s, for: rest } ]
 live: { emulateHardware: true }
 mempool: { maxTransactions: 1K }

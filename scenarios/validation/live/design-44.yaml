@@ -1,7 +1,7 @@
 schema: aurigraph.sim/1
 name: design-44
 seed: 44
-warmup: 18s
+warmup: 14s
 duration: 18s
 drain: 0s
 deployment:
@@ -11,14 +11,14 @@ deployment:
     - { role: business, count: 1, nodes: 1, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
     - { role: slim, count: 1, nodes: 3, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
 network: { nic: 25Gbps, default: { latency: 10us }, local: { latency: 10us, bandwidth: 25Gbps } }
-consensus: { electionTimeout: 2s, heartbeat: 100ms, dissemination: leader }
-batching: { maxDelay: 5ms }
-storage: { state: memory, cache: 32MB, writeBuffer: 64MB, checkpointInterval: 4s, nonces: ordered }
-crypto: { scheme: ed25519 }
+consensus: { electionTimeout: 2s, heartbeat: 200ms, dissemination: parallel }
+batching: { maxDelay: 42ms }
+storage: { state: memory, cache: 32MB, writeBuffer: 8MB, checkpointInterval: 4s, nonces: ordered }
+crypto: { scheme: none }
 costs: costs.yaml
 runtime: { start: cold }
 workload:
-  client: { protocol: http, host: here }
-  transactionSize: 128B
-  accounts: { count: 2000000 }
-  stages: [ { rate: 4885/s, for: rest } ]
+  client: { protocol: driver, host: here }
+  transactionSize: 250B
+  accounts: { count: 1000000 }
+  stages: [ { rate: 269329/s, for: rest } ]

@@ -9,15 +9,16 @@ deployment:
   containers:
     - { role: validator, count: 1, nodes: 3, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
     - { role: business, count: 1, nodes: 2, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
+    - { role: slim, count: 1, nodes: 3, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
 network: { nic: 25Gbps, default: { latency: 10us }, local: { latency: 10us, bandwidth: 25Gbps } }
-consensus: { electionTimeout: 2s, heartbeat: 200ms, dissemination: parallel }
-batching: { maxDelay: 11ms }
-storage: { state: disk, cache: 32MB, writeBuffer: 8MB }
+consensus: { electionTimeout: 2s, heartbeat: 100ms, dissemination: leader }
+batching: { maxDelay: 8ms }
+storage: { state: memory, cache: 32MB, writeBuffer: 16MB }
 crypto: { scheme: ed25519 }
 costs: costs.yaml
 runtime: { start: cold }
 workload:
   client: { protocol: http, host: here }
-  transactionSize: 1500B
-  accounts: { count: 30000 }
-  stages: [ { rate: 134/s, for: rest } ]
+  transactionSize: 600B
+  accounts: { count: 100000 }
+  stages: [ { rate: 20/s, for: rest } ]

@@ -7,19 +7,19 @@ drain: 0s
 deployment:
   hosts: []
   containers:
-    - { role: validator, count: 1, nodes: 3, cores: 2, memory: 1GB }
-    - { role: business, count: 1, nodes: 2, cores: 2, memory: 1GB }
-network: { nic: 25Gbps, default: { latency: 10us }, local: { latency: 10us, bandwidth: 25Gbps } }
-consensus: { electionTimeout: 2s, heartbeat: 100ms, dissemination: leader }
-batching: { maxDelay: 34ms, maxTransactions: 200 }
-storage: { state: memory, cache: 8MB, writeBuffer: 64MB }
+    - { role: validator, count: 1, nodes: 1, cores: 2, memory: 1GB }
+    - { role: business, count: 1, nodes: 1, cores: 2, memory: 1GB }
+network: { nic: 12Mbps, default: { latency: 10us }, local: { latency: 10us, bandwidth: 25Gbps } }
+consensus: { electionTimeout: 2s, heartbeat: 50ms, dissemination: leader }
+batching: { maxDelay: 29ms, maxTransactions: 200 }
+storage: { state: memory, cache: 8MB, writeBuffer: 16MB }
 crypto: { scheme: none }
-costs: { base: costs.yaml, diskBandwidth: 5.79MB/s }
+costs: costs.yaml
 runtime: { start: cold }
 workload:
-  client: { protocol: grpc-batch }
-  transactionSize: 600B
+  client: { protocol: driver }
+  transactionSize: 128B
   accounts: { count: 30000 }
-  stages: [ { rate: 4608/s, for: rest } ]
+  stages: [ { rate: 23360/s, for: rest } ]
 live: { emulateHardware: true }
 mempool: { maxTransactions: 1K }

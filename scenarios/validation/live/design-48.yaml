@@ -7,18 +7,17 @@ drain: 0s
 deployment:
   hosts: [{ id: here, cores: 2, memory: 25273MB }]
   containers:
-    - { role: validator, count: 1, nodes: 1, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
-    - { role: business, count: 1, nodes: 2, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
-    - { role: slim, count: 1, nodes: 1, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
+    - { role: validator, count: 1, nodes: 7, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
+    - { role: business, count: 1, nodes: 2, cores: 0.53, memory: 1GB, host: here, cpuLimit: quota }
 network: { nic: 25Gbps, default: { latency: 10us }, local: { latency: 10us, bandwidth: 25Gbps } }
-consensus: { electionTimeout: 2s, heartbeat: 50ms, dissemination: parallel }
-batching: { maxDelay: 50ms }
+consensus: { electionTimeout: 2s, heartbeat: 50ms, dissemination: leader }
+batching: { maxDelay: 6ms }
 storage: { state: disk, cache: 8MB, writeBuffer: 16MB }
-crypto: { scheme: none }
+crypto: { scheme: ed25519 }
 costs: costs.yaml
 runtime: { start: cold }
 workload:
   client: { protocol: grpc, host: here }
-  transactionSize: 250B
-  accounts: { count: 100000 }
-  stages: [ { rate: 4519/s, for: rest } ]
+  transactionSize: 128B
+  accounts: { count: 30000 }
+  stages: [ { rate: 2080/s, for: rest } ]
