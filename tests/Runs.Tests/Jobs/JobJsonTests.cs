@@ -34,6 +34,7 @@ public sealed class JobJsonTests
         ScenarioReading resolved = ScenarioReader.ReadText(scenario.Reading.ResolvedYaml, "resolved.yaml");
 
         Assert.Equal(json, JobJson.Write(JobJson.Read<ExperimentDefinition>(json)));
+        Assert.Same(scenario.Experiment.Consensus.Protocol, Copy(scenario.Experiment).Consensus.Protocol);
         Assert.Empty(resolved.Errors);
         Assert.Equal(json, JobJson.Write(resolved.Experiment!));
     }

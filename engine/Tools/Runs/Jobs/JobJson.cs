@@ -5,6 +5,7 @@ using System.Text.Json.Serialization;
 using System.Text.Json.Serialization.Metadata;
 using Aurigraph.Applications;
 using Aurigraph.Applications.Mixes;
+using Aurigraph.Consensus;
 using Aurigraph.Scenarios.Hosting;
 using Aurigraph.Units;
 
@@ -19,7 +20,7 @@ internal static class JobJson
         TypeInfoResolver = JsonTypeInfoResolver.Combine(new OwnFields(), new DefaultJsonTypeInfoResolver()),
         NumberHandling = JsonNumberHandling.AllowNamedFloatingPointLiterals,
         IncludeFields = true, // Those of tuples.
-        Converters = { new NodeNames(), new ApplicationNames() },
+        Converters = { new NodeNames(), new ApplicationNames(), new ProtocolNames() },
     };
 
     public static string Write(object value) => JsonSerializer.Serialize(value, value.GetType(), Options);
@@ -87,6 +88,20 @@ internal static class JobJson
         }
 
         private static string NameOf(IApplication application) => $"{application.Name} version {application.Version}";
+    }
+
+    /// <summary>Protocols are compared by reference, so a copy would count as another protocol.</summary>
+    private sealed class ProtocolNames : JsonConverter<OrderingProtocol>
+    {
+        public override OrderingProtocol Read(ref Utf8JsonReader reader, Type typeToConvert, JsonSerializerOptions options)
+        {
+            string? name = reader.GetString();
+            return OrderingProtocols.All.FirstOrDefault(protocol => protocol.Name == name)
+                ?? throw new JsonException($"This program does not have the protocol {name}.");
+        }
+
+        public override void Write(Utf8JsonWriter writer, OrderingProtocol value, JsonSerializerOptions options) =>
+            writer.WriteStringValue(value.Name);
     }
 
     /// <summary>Nodes are also keys of dictionaries, which have to be strings.</summary>
