@@ -12,6 +12,9 @@ public sealed class RandomDesignTests
     private const int Designs = 30;
     private const string Record = "tests/Capacity.Tests/Ceilings/RandomDesignErrors.csv";
 
+    /// <summary>Single runs of a design differ by several percent from seed to seed, so its error is the mean of this many.</summary>
+    private const int Runs = 8;
+
     /// <summary>Runs are short, so any change of a trace moves their rates a little. This allowance for that is a guess.</summary>
     private const double NoisePercent = 1;
 
@@ -44,12 +47,16 @@ public sealed class RandomDesignTests
         (ExperimentDefinition experiment, string scarce) = RandomDesign.Of(Seed, design);
         Ceiling ceiling = CeilingLadder.Lowest(experiment)!;
         Assert.Equal(scarce, ceiling.Resource);
+        double share = Enumerable.Range(0, Runs).Average(run => ShareOf(ceiling, experiment with { Seed = experiment.Seed + (ulong)run }));
+        return new Error(design, scarce, Math.Round(100 * (share - 1), 1));
+    }
+
+    private static double ShareOf(Ceiling ceiling, ExperimentDefinition experiment)
+    {
         double Committed(double load) => Given.Run(experiment, load * ceiling.Tps).Throughput.CommittedTps / ceiling.Tps;
         double share = Committed(1.5);
         // Overload itself can cost throughput: larger batches fill a window less well.
-        if (share < 0.95)
-            share = Math.Max(share, Committed(1.1));
-        return new Error(design, scarce, Math.Round(100 * (share - 1), 1));
+        return share < 0.95 ? Math.Max(share, Committed(1.1)) : share;
     }
 
     /// <summary>The committed rate of a design relative to its ceiling, in percent; positive above the ceiling.</summary>
