@@ -58,7 +58,7 @@ public sealed class DeployedOrderTests : IDisposable
 
         Assert.Contains($"Clients connect to {Gateway(First)} or {Gateway(Second)}, and for gRPC", said, StringComparison.Ordinal);
         Assert.Equal(("applied", "applied"), (await PayAsync(First, nonce: 1), await PayAsync(Second, nonce: 2)));
-        AssertOnlyThePortsForClientsAreOpen();
+        await AssertOnlyThePortsForClientsAreOpenAsync();
 
         first.KillGateway();
         Assert.Equal("000", StatusOf(Client, $"{Gateway(First)}/api/v11/info"));
@@ -92,11 +92,13 @@ public sealed class DeployedOrderTests : IDisposable
 
     private static string Gateway(int host) => $"https://{Address(host)}:7500";
 
-    private void AssertOnlyThePortsForClientsAreOpen()
+    private async Task AssertOnlyThePortsForClientsAreOpenAsync()
     {
         Assert.Equal("401", StatusOf(Client, $"{Gateway(First)}/api/v11/transactions", "--json", "{}"));
         // Whatever a node answers to this, the client has accepted its certificate for the address of the gateway.
-        Assert.NotEqual("000", StatusOf(Client, $"https://{Address(First)}:7505/", "--http2"));
+        // The gateway checks the node separately for gRPC, so this port may open later than the one for HTTP.
+        await Eventually.HoldsAsync(() => StatusOf(Client, $"https://{Address(First)}:7505/", "--http2") != "000",
+            () => "the node answers through the gateway's port for gRPC");
         Assert.Equal("000", StatusOf(Client, $"http://{Address(First)}:7502/"));
         Assert.Equal("000", StatusOf(Client, $"http://{Address(Second)}:7508/metrics"));
         Assert.Equal("200", StatusOf(First, $"http://{Address(Second)}:7508/metrics"));
