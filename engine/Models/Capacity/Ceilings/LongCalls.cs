@@ -11,10 +11,11 @@ namespace Aurigraph.Capacity.Ceilings;
 /// rate.</param>
 internal sealed record LongCalls(IReadOnlyList<TransactionKind> Kinds, double Tps)
 {
+    /// <summary>No window waits longer than this for rare calls.</summary>
+    public const double WindowSecondsMax = 300;
+
     /// <summary>The number of calls in a window then varies by about a fifth.</summary>
     private const double SeenMin = 30;
-
-    private const double WindowSecondsMax = 300;
 
     public static LongCalls None { get; } = new([], 0);
 

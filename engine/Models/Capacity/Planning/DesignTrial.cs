@@ -81,7 +81,7 @@ public sealed record DesignTrial(
         if (SteadyState.Judge(run.Experiment, run.Result, Slack) is { IsDoubtful: true } or { Outcome: SteadyOutcome.Unsettled }
             || MayFailByChance(run.Experiment, run.Result))
             run = await Run(Warmup * 2L, LoadPeriods.Whole(design.Workload, first + (Window * 2L))).ConfigureAwait(false);
-        string? failure = FailureOf(run.Experiment, run.Result);
+        string? failure = FailureOf(run.Experiment, run.Result) ?? RareCalls.HiddenFailure(design, run.Result, target);
         HorizonVerdict? horizon = failure is not null ? null
             : Horizons.Horizon.Judge(run.Experiment, run.Result, rules.Horizon ?? Horizons.Horizon.DefaultFor(design));
         // More headroom mends every end but a full disk, which can only be a fixed one.

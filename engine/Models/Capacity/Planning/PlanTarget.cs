@@ -23,11 +23,14 @@ public sealed record PlanTarget(double Tps, IReadOnlyList<Threshold> Conditions)
         return [.. Conditions.Prepend(carried).Prepend(new Threshold("lost == 0", "lost", "==", 0)).DistinctBy(t => t.Expression)];
     }
 
-    /// <summary>The window that shows whether the rare and long calls of a design break a limit; zero if that needs none.</summary>
+    /// <summary>The window that shows what the rare and long calls of a design do; zero if that needs none.</summary>
     internal Duration WindowForLongCalls(ExperimentDefinition design)
     {
         var calls = LongCalls.Of(design, Tps);
-        return Duration.FromSeconds(FinalityLimits.Select(l => calls.SecondsToSee(l.Share, l.Seconds, Tps)).DefaultIfEmpty().Max());
+        if (FinalityLimits.Any(limit => calls.Wait(limit.Share) > limit.Seconds))
+            return Duration.Zero;
+        IEnumerable<double> forLimits = FinalityLimits.Select(limit => calls.SecondsToSee(limit.Share, limit.Seconds, Tps));
+        return Duration.FromSeconds(forLimits.Append(Search.RareCalls.SecondsToSee(design, Tps)).Max());
     }
 
     /// <summary>Upper limits of finality: quantile, limit in seconds, and the condition as text. The mean counts as the median.</summary>

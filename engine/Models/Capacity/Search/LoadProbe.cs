@@ -107,6 +107,9 @@ public sealed record LoadProbe(IProbeRunner Runner, IReadOnlyList<Threshold> Ser
             window = LoadPeriods.Whole(scenario.Workload, window);
             SteadyRun run = await steady.RunAsync(scenario, rate, seed, warmup, window, ServiceLevel, cancellation).ConfigureAwait(false);
             SteadyVerdict verdict = HeldUp(run) ?? SteadyState.Judge(run.Experiment, run.Result, slack);
+            if (verdict.Outcome == SteadyOutcome.Sustained && !IsGlance && !CalculatesLongCalls
+                && RareCalls.HiddenFailure(scenario, run.Result, new Planning.PlanTarget(rate, ServiceLevel)) is { } hidden)
+                verdict = new SteadyVerdict(SteadyOutcome.MissesServiceLevel, hidden);
             // A window that is not even twice as long would cost a whole run and tell little more.
             bool over = window * 2L > longest && (verdict.WarmupSeconds is null || ++atLongest > LongestWindowRepeats);
             if ((verdict.Outcome != SteadyOutcome.Unsettled && !verdict.IsDoubtful) || over)

@@ -1,0 +1,60 @@
+using Aurigraph.Applications.Mixes;
+using Aurigraph.Capacity.Ceilings;
+using Aurigraph.Capacity.Planning;
+using Aurigraph.Experiment;
+using Aurigraph.Measurement;
+
+namespace Aurigraph.Capacity.Search;
+
+/// <summary>The calls of a mix that a short window may miss, although they take a noticeable part of a core. While one runs, queries wait
+/// and a backlog builds up. So a run that meets too few of them makes a design look better than it is.</summary>
+internal static class RareCalls
+{
+    /// <summary>The usual window of 2,000 transactions holds ten calls of a kind with this share.</summary>
+    private const double ShareMax = 0.005;
+
+    /// <summary>The share of the time for which a kind must be running. A probe may leave as many of its queries unanswered.</summary>
+    private const double RunningMin = 0.001;
+
+    private const double SeenMin = 10;
+
+    /// <summary>Lower quantiles depend mostly on the other transactions.</summary>
+    private const double QuantileMin = 0.9;
+
+    /// <summary>Seconds that a run needs to meet ten calls of each such kind; 0 if there is none.</summary>
+    /// <param name="experiment">Has the mix.</param>
+    /// <param name="tps">The mean rate of the run, transactions per second; above 0.</param>
+    public static double SecondsToSee(ExperimentDefinition experiment, double tps) => KindsOf(experiment, tps)
+        .Select(kind => Math.Min(LongCalls.WindowSecondsMax, Math.Ceiling(SeenMin / (tps * kind.Share)))).DefaultIfEmpty().Max();
+
+    /// <summary>Why a limit on finality would fail if the run had met as many rare calls as it should on average; null if none would.
+    /// The slow transactions are taken to grow in proportion to the calls, so half as many calls make p99.5 stand for p99.</summary>
+    public static string? HiddenFailure(ExperimentDefinition experiment, RunResult result, PlanTarget target)
+    {
+        foreach (TransactionKind kind in KindsOf(experiment, target.Tps))
+        {
+            double expected = kind.Share * result.Finality.Count;
+            long met = result.Kinds.FirstOrDefault(figures => figures.Name == kind.Name)?.Finality.Count ?? 0;
+            // Without a call, the run says nothing about the transactions that wait for one.
+            if (met == 0 || met >= expected)
+                continue;
+            foreach ((double quantile, double seconds, string expression) in target.FinalityLimits.Where(l => l.Share >= QuantileMin))
+            {
+                if (FinalityMs(result.FinalityCurve, 100 - (100 * (1 - quantile) * met / expected)) > 1e3 * seconds)
+                    return $"{expression} holds only because the run met fewer calls of the kind `{kind.Name}` than usual";
+            }
+        }
+        return null;
+    }
+
+    private static IEnumerable<TransactionKind> KindsOf(ExperimentDefinition experiment, double tps) =>
+        (experiment.Workload.Mix?.Kinds ?? []).Where(kind => kind.Share < ShareMax && tps * kind.Share * kind.CpuNs / 1e9 >= RunningMin);
+
+    /// <summary>Interpolates a curve, which ends at the percentile 100.</summary>
+    private static double FinalityMs(IReadOnlyList<PercentilePoint> curve, double percentile)
+    {
+        (PercentilePoint below, PercentilePoint above) = curve.Zip(curve.Skip(1)).First(pair => pair.Second.Percentile >= percentile);
+        double along = (percentile - below.Percentile) / (above.Percentile - below.Percentile);
+        return double.Lerp(below.Milliseconds, above.Milliseconds, along);
+    }
+}
