@@ -11,6 +11,16 @@ public sealed class RolloutCommandTests : IDisposable
     public void Dispose() => _folder.Dispose();
 
     [Fact]
+    public async Task A_rollout_into_the_folder_of_another_gets_a_warning()
+    {
+        CommandOutcome first = (await _folder.RunAsync("rollout", "small.yaml", "--out", "out")).Exits(0);
+        CommandOutcome second = (await _folder.RunAsync("rollout", "small.yaml", "--out", "out/small-rollout", "--json")).Exits(0);
+
+        Assert.DoesNotContain("second rollout", first.Output + first.Error, StringComparison.Ordinal);
+        Assert.Contains("This is a second rollout inside", second.Output, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task A_rollout_writes_every_listed_file_and_replaces_an_older_one()
     {
         (await _folder.RunAsync("rollout", "small.yaml", "--out", "out")).Exits(0);

@@ -23,7 +23,7 @@ public static class ReplacedRollout
     public static IReadOnlyList<string> Review(string folder, IReadOnlyList<RolloutFile> files)
     {
         if (!File.Exists(Path.Combine(folder, RolloutManifest.Path)))
-            return [];
+            return WarningOfNesting(folder);
         List<NodePlace> planned = NodePlace.AllOf(path => files.FirstOrDefault(file => file.Path == path)?.Content);
         List<string> warnings;
         try
@@ -37,6 +37,16 @@ public static class ReplacedRollout
         if (warnings.Count > 0 && File.Exists(Path.Combine(folder, ScenarioPath)))
             warnings.Add($"To keep the network as it is, roll out the replaced scenario, which is now in {KeepScenario(folder)}");
         return [.. warnings.Select(QuotedText.OneLine)];
+    }
+
+    /// <summary>A user who gives the folder of a rollout as <c>--out</c> probably means to replace it.</summary>
+    private static IReadOnlyList<string> WarningOfNesting(string folder)
+    {
+        string parent = Path.GetDirectoryName(Path.GetFullPath(folder))!;
+        if (!File.Exists(Path.Combine(parent, RolloutManifest.Path)))
+            return [];
+        return [QuotedText.OneLine($"This is a second rollout inside {parent}, and it has none of that rollout's credentials. "
+            + "To replace that rollout, give the folder above it as --out.")];
     }
 
     private static string? Read(string path) => File.Exists(path) ? InputFile.ReadText(path, FileBytesMax) : null;
