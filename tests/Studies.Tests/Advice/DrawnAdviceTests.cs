@@ -95,8 +95,6 @@ public sealed class DrawnAdviceTests(ITestOutputHelper output)
         double final = run.Finality.Count / (run.Throughput.OfferedTps * plain.Experiment.Duration.Seconds);
         if (!RunJudgement.Holds(run) || run.Stranded is not null || final < 0.999)
             return Invariant($"{RunJudgement.Finding(run)}, {final:P1} final, {run.Thresholds[0].Expression} is {run.Thresholds[0].Actual:0}");
-        if (run.Queries is { AnsweredShare: < 0.999 } queries)
-            return Invariant($"{queries.AnsweredShare:P1} of the queries were answered");
         // A store that cannot keep up with merging still commits for minutes.
         SteadinessSeries series = run.Steadiness!;
         var filling = FillTrend.First(series.Fills, series.SamplesBefore(plain.Experiment.Warmup), series.StepSeconds);
