@@ -13,15 +13,16 @@ internal static class RareCalls
     /// <summary>The usual window of 2,000 transactions holds ten calls of a kind with this share.</summary>
     private const double ShareMax = 0.005;
 
-    /// <summary>The share of the time for which a kind must be running. A probe may leave as many of its queries unanswered.</summary>
+    /// <summary>A kind that runs for less of the time cannot delay more than the 0.1 % of queries that a probe may lose.</summary>
     private const double RunningMin = 0.001;
 
+    /// <summary>A guess. Ten calls show what one call does, but rarely what happens when two of them meet.</summary>
     private const double SeenMin = 10;
 
-    /// <summary>Lower quantiles depend mostly on the other transactions.</summary>
+    /// <summary>A guess: lower quantiles depend mostly on the other transactions.</summary>
     private const double QuantileMin = 0.9;
 
-    /// <summary>Seconds that a run needs to meet ten calls of each such kind; 0 if there is none.</summary>
+    /// <summary>Seconds that a run needs to meet ten calls of each such kind, but at most five minutes; 0 without such a kind.</summary>
     /// <param name="experiment">Has the mix.</param>
     /// <param name="tps">The mean rate of the run, transactions per second; above 0.</param>
     public static double SecondsToSee(ExperimentDefinition experiment, double tps) => KindsOf(experiment, tps)
