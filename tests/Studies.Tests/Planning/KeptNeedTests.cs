@@ -96,6 +96,18 @@ public sealed class KeptNeedTests
     public void The_trial_of_a_design_covers_whole_periods_of_its_bursts() => Assert.Equal(Duration.FromSeconds(22),
         DesignTrial.FirstWindow(Load(Plain, "workload.arrival={burst: {factor: 5, on: 2s, off: 20s}}").Experiment, 1_000));
 
+    [Theory]
+    [InlineData("3s", "5s", 20)]
+    [InlineData("3s", "2s", 8)]
+    [InlineData("12s", "7s", 52)]
+    public void A_window_lasts_until_bursts_and_whole_checkpoints_repeat_together_but_at_most_a_minute(string off, string interval, int seconds)
+    {
+        ExperimentDefinition design = Load(Plain, $"workload.arrival={{burst: {{factor: 3, on: 1s, off: {off}}}}}",
+            $"storage={{state: memory, checkpointInterval: {interval}}}").Experiment;
+
+        Assert.Equal(Duration.FromSeconds(seconds), LoadPeriods.WholeCycles(design, Duration.FromSeconds(5)));
+    }
+
     [Fact]
     public void An_order_with_a_huge_archive_says_why_it_is_on_flash_what_it_costs_at_first_and_how_long_it_takes_to_refill()
     {

@@ -75,12 +75,11 @@ public sealed record DesignTrial(
         var steady = new SteadyRunner(runner, EarlyEnd.Hopeless);
         Task<SteadyRun> Run(Duration warmup, Duration window) =>
             steady.RunAsync(design, target.Tps, design.Seed, warmup, window, target.Thresholds(window), cancellation);
-        Duration forCalls = LoadPeriods.Whole(design.Workload, target.WindowForLongCalls(design));
-        var first = Duration.Max(FirstWindow(design, target.Tps), forCalls);
+        Duration first = LoadPeriods.WholeCycles(design, Duration.Max(FirstWindow(design, target.Tps), target.WindowForLongCalls(design)));
         SteadyRun run = await Run(Warmup, first).ConfigureAwait(false);
         if (SteadyState.Judge(run.Experiment, run.Result, Slack) is { IsDoubtful: true } or { Outcome: SteadyOutcome.Unsettled }
             || MayFailByChance(run.Experiment, run.Result))
-            run = await Run(Warmup * 2L, LoadPeriods.Whole(design.Workload, first + (Window * 2L))).ConfigureAwait(false);
+            run = await Run(Warmup * 2L, LoadPeriods.WholeCycles(design, first + (Window * 2L))).ConfigureAwait(false);
         string? failure = FailureOf(run.Experiment, run.Result) ?? RareCalls.HiddenFailure(design, run.Result, target);
         HorizonVerdict? horizon = failure is not null ? null
             : Horizons.Horizon.Judge(run.Experiment, run.Result, rules.Horizon ?? Horizons.Horizon.DefaultFor(design));

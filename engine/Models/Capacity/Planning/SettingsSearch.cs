@@ -120,7 +120,7 @@ public sealed class SettingsSearch(
         ExperimentDefinition candidate, double first, double lowest, double ceiling, CancellationToken cancellation)
     {
         var probe = LoadProbe.Covering(runner, serviceLevel, DesignTrial.FirstWindow(candidate, ceiling));
-        var search = new KneeSearch(probe with { CalculatesLongCalls = true }, new ProbeLog());
+        var search = new KneeSearch(probe with { IsRough = true }, new ProbeLog());
         KneeBracket bracket = await search.FindAsync(candidate, candidate.Seed, first, Lead, Resolution,
             Math.Max(lowest, ceiling / 100), 2 * ceiling, cancellation).ConfigureAwait(false);
         return bracket.Sustained;

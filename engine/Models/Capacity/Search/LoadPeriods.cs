@@ -7,9 +7,24 @@ namespace Aurigraph.Capacity.Search;
 /// such a load would look like a growing backlog, or the window would miss its peak.</summary>
 public static class LoadPeriods
 {
+    /// <summary>A guess: within this time, checkpoints meet nearly every part of a period.</summary>
+    private static readonly Duration CycleMax = Duration.FromSeconds(60);
+
     /// <summary>Extends a window to whole periods; an even load has none.</summary>
-    public static Duration Whole(Workload load, Duration window) =>
-        Of(load) is { } period ? period * (long)Math.Ceiling(window.Seconds / period.Seconds) : window;
+    public static Duration Whole(Workload load, Duration window) => Of(load) is { } period ? RoundedUp(window, period) : window;
+
+    /// <summary>Extends a window to whole periods, and further until the load and the whole checkpoints repeat together. A checkpoint
+    /// delays far more transactions if it meets a peak, so the window must hold such meetings as often as a long run does.</summary>
+    internal static Duration WholeCycles(ExperimentDefinition design, Duration window)
+    {
+        if (Of(design.Workload) is not { } period
+            || design.Storage is not { WritesWholeCheckpoints: true, CheckpointInterval: { } interval })
+            return Whole(design.Workload, window);
+        Duration cycle = period;
+        while (cycle.Nanoseconds % interval.Nanoseconds != 0 && cycle + period <= CycleMax)
+            cycle += period;
+        return RoundedUp(window, cycle);
+    }
 
     /// <summary>The time after which a probe's load repeats; null if it is even.</summary>
     internal static Duration? Of(Workload load) => load.Burst is { } burst ? burst.On + burst.Off : WorstStretch.Of(load).Period;
@@ -22,4 +37,6 @@ public static class LoadPeriods
         long period = (burst.On + burst.Off).Nanoseconds, wanted = period - (burst.Off.Nanoseconds / 3);
         return new Duration((wanted + period - (windowStart.Nanoseconds % period)) % period);
     }
+
+    private static Duration RoundedUp(Duration window, Duration unit) => unit * (long)Math.Ceiling(window.Seconds / unit.Seconds);
 }

@@ -38,8 +38,9 @@ public sealed record LoadProbe(IProbeRunner Runner, IReadOnlyList<Threshold> Ser
     /// <summary>Receives each run that is sustained; null if nobody needs them.</summary>
     internal Action<SteadyRun>? Sustained { get; init; }
 
-    /// <summary>Whether only the formula judges rare and long calls. That is quick, but a little optimistic.</summary>
-    internal bool CalculatesLongCalls { get; init; }
+    /// <summary>Whether the probe only ranks candidates. Then the formula alone judges rare and long calls, and the window does not wait
+    /// for a checkpoint to meet a peak. That is quick, but may be optimistic.</summary>
+    internal bool IsRough { get; init; }
 
     private Duration? Warmup { get; init; }
 
@@ -104,10 +105,10 @@ public sealed record LoadProbe(IProbeRunner Runner, IReadOnlyList<Threshold> Ser
         var steady = new SteadyRunner(Runner, StopsEarly ? EarlyEnd.Hopeless : EarlyEnd.Never);
         for (int atLongest = 0; ;)
         {
-            window = LoadPeriods.Whole(scenario.Workload, window);
+            window = IsGlance || IsRough ? LoadPeriods.Whole(scenario.Workload, window) : LoadPeriods.WholeCycles(scenario, window);
             SteadyRun run = await steady.RunAsync(scenario, rate, seed, warmup, window, ServiceLevel, cancellation).ConfigureAwait(false);
             SteadyVerdict verdict = HeldUp(run) ?? SteadyState.Judge(run.Experiment, run.Result, slack);
-            if (verdict.Outcome == SteadyOutcome.Sustained && !IsGlance && !CalculatesLongCalls
+            if (verdict.Outcome == SteadyOutcome.Sustained && !IsGlance && !IsRough
                 && RareCalls.HiddenFailure(scenario, run.Result, new Planning.PlanTarget(rate, ServiceLevel)) is { } hidden)
                 verdict = new SteadyVerdict(SteadyOutcome.MissesServiceLevel, hidden);
             // A window that is not even twice as long would cost a whole run and tell little more.
@@ -139,7 +140,7 @@ public sealed record LoadProbe(IProbeRunner Runner, IReadOnlyList<Threshold> Ser
     }
 
     private Duration WindowForLongCalls(ExperimentDefinition scenario, double rate) =>
-        CalculatesLongCalls ? Duration.Zero : new Planning.PlanTarget(rate, ServiceLevel).WindowForLongCalls(scenario);
+        IsRough ? Duration.Zero : new Planning.PlanTarget(rate, ServiceLevel).WindowForLongCalls(scenario);
 
     /// <summary>A window may hold none of the rare calls that break a limit on finality in the long run. A transaction that waits for one
     /// also takes the usual time.</summary>

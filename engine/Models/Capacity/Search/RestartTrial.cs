@@ -72,7 +72,7 @@ internal sealed class RestartTrial(
     private ExperimentDefinition WithRestart(double tps, Duration recovery)
     {
         Duration quiet = SteadyRunner.FirstElection(design), crash = quiet + DesignTrial.Warmup;
-        Duration window = DesignTrial.FirstWindow(design, tps);
+        Duration window = LoadPeriods.WholeCycles(design, DesignTrial.FirstWindow(design, tps));
         ExperimentDefinition steady = SteadyLoad.AtWorst(design, tps, design.Seed, quiet, DesignTrial.Warmup, Outage + recovery + window);
         double offered = tps * WorstStretch.Of(design.Workload).Mean;
         var target = new PlanTarget(offered, [.. serviceLevel.Where(IsOfWindow), CaughtUp(undisturbed)]);
