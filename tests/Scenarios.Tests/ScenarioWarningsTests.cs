@@ -46,6 +46,8 @@ public sealed class ScenarioWarningsTests
     [InlineData("observers.fan-out-without-tree", "observers.fanOut=4")]
     [InlineData("workload.no-load", "workload.stages[0].rate=0/s")]
     [InlineData("workload.stage-not-reached", "workload.stages[0].for=40s", "workload.stages[1]={ rate: 1K/s, for: rest }")]
+    [InlineData("queries.long-calls", "workload.queries.perTransaction=1",
+        "workload.mix=[{ name: pay, share: 99.99% }, { name: netting, share: 0.01%, cpu: 400ms }]")]
     [InlineData("batching.never-fills", "batching={ maxDelay: 100ms, maxTransactions: 1K }")]
     [InlineData("batching.exceeds-mempool", "mempool.maxTransactions=4")]
     [InlineData("batching.window-below-batch", "batching.window=1KB")]

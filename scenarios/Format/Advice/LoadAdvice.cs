@@ -23,6 +23,7 @@ internal static class LoadAdvice
         // Any validator may be the leader, so only a load that is too much for the largest container is sure to be too much.
         Cores(experiment, peak, workload.ToLeader ? [.. admitting.OrderByDescending(c => c.Cores).Take(1)] : admitting, warnings);
         Stages(experiment, root, warnings);
+        QueriesBehindCalls(workload, warnings);
     }
 
     /// <summary>The highest offered rate, in transactions per second. A closed loop offers at most clients / think time.</summary>
@@ -127,6 +128,17 @@ internal static class LoadAdvice
         warnings.When(used < written, "workload.stage-not-reached",
             $"The load stops after {experiment.LoadTime} (warmup and duration); {written - used} of {written} stages start later " +
             "and never run.");
+    }
+
+    private static void QueriesBehindCalls(Workload workload, WarningList warnings)
+    {
+        // A guess: calls of this length outlast the second that a query waits, if a few of them meet on a busy core.
+        const double LongCallNs = 250e6;
+        if (workload.Mix?.Kinds.FirstOrDefault(kind => kind.Share > 0 && kind.CpuNs >= LongCallNs) is not { } lengthy)
+            return;
+        warnings.When(workload.QueriesPerTransaction > 0, "queries.long-calls",
+            $"Queries wait while a call of the kind `{lengthy.Name}` runs, and fail if several calls meet. A short run rarely shows " +
+            "that. If 99.9 % of the queries must be answered, leave a wide margin, and check it with a long run.");
     }
 
     private static string Transactions(double value) => Counted(value, "transaction");

@@ -12,33 +12,48 @@ public sealed class RareCallsTests
     private static readonly PlanTarget Target = new(Tps, [new Threshold("finality.p99 < 200ms", "finality.p99", "<", 200)]);
 
     [Theory]
-    [InlineData(0.02, "400ms", 50)]
+    [InlineData(0.02, "400ms", 150)]
     [InlineData(0.001, "400ms", 300)]
     [InlineData(1, "10ms", 0)]
     [InlineData(0.02, "1ms", 0)]
-    public void A_window_holds_ten_calls_of_a_kind_that_is_both_rare_and_long(double percent, string cpu, double seconds) =>
+    public void A_window_holds_30_calls_of_a_kind_that_is_both_rare_and_long(double percent, string cpu, double seconds) =>
         Assert.Equal(seconds, RareCalls.SecondsToSee(Mix(percent, cpu), Tps), tolerance: 1);
 
     [Fact]
     public void Rare_calls_lengthen_a_window_even_without_a_limit_on_finality() =>
-        Assert.Equal(50, new PlanTarget(Tps, []).WindowForLongCalls(Mix(0.02, "400ms")).Seconds, tolerance: 1);
+        Assert.Equal(150, new PlanTarget(Tps, []).WindowForLongCalls(Mix(0.02, "400ms")).Seconds, tolerance: 1);
 
     [Theory]
     [InlineData(10, true)]
-    [InlineData(19, false)]
+    [InlineData(20, true)]
+    [InlineData(23, false)]
     [InlineData(30, false)]
-    public void A_limit_fails_if_it_holds_only_because_the_run_met_few_of_its_20_rare_calls(long met, bool fails)
+    public void A_limit_must_also_hold_with_one_standard_deviation_more_than_the_20_expected_calls(long met, bool fails)
     {
-        ExperimentDefinition experiment = Mix(0.02, "400ms");
-        RunResult result = SampleRun.At(experiment, Tps, isOverloaded: false);
-        result = result with
+        RunResult result = RunThatMet(met) with { FinalityCurve = [new(0, 10), new(99, 150), new(99.5, 300), new(100, 420)] };
+
+        Assert.Equal(fails, RareCalls.HiddenFailure(Mix(0.02, "400ms"), result, Target) is not null);
+    }
+
+    [Theory]
+    [InlineData(10, true)]
+    [InlineData(20, false)]
+    public void Queries_must_also_be_answered_with_that_many_calls(long met, bool fails)
+    {
+        RunResult result = RunThatMet(met);
+        result = result with { Queries = new QueryFigures(Tps, Tps, Refused: 60, result.Finality, result.Finality) };
+
+        Assert.Equal(fails, RareCalls.HiddenFailure(Mix(0.02, "400ms"), result, new PlanTarget(Tps, [])) is not null);
+    }
+
+    private static RunResult RunThatMet(long calls)
+    {
+        RunResult result = SampleRun.At(Mix(0.02, "400ms"), Tps, isOverloaded: false);
+        return result with
         {
             Finality = result.Finality with { Count = 100_000 },
-            Kinds = [new KindFigures("rare", 0.0002, met / 100.0, result.Finality with { Count = met })],
-            FinalityCurve = [new(0, 10), new(99, 150), new(99.5, 300), new(100, 420)],
+            Kinds = [new KindFigures("rare", 0.0002, calls / 100.0, result.Finality with { Count = calls })],
         };
-
-        Assert.Equal(fails, RareCalls.HiddenFailure(experiment, result, Target) is not null);
     }
 
     private static ExperimentDefinition Mix(double percent, string cpu) => SampleRun.Network(1, FormattableString.Invariant(

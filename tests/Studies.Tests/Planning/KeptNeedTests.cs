@@ -100,7 +100,7 @@ public sealed class KeptNeedTests
     [InlineData("3s", "5s", 20)]
     [InlineData("3s", "2s", 8)]
     [InlineData("12s", "7s", 52)]
-    public void A_window_lasts_until_bursts_and_whole_checkpoints_repeat_together_but_at_most_a_minute(string off, string interval, int seconds)
+    public void A_window_lasts_until_bursts_and_checkpoints_repeat_together_or_for_a_minute(string off, string interval, int seconds)
     {
         ExperimentDefinition design = Load(Plain, $"workload.arrival={{burst: {{factor: 3, on: 1s, off: {off}}}}}",
             $"storage={{state: memory, checkpointInterval: {interval}}}").Experiment;

@@ -12,7 +12,7 @@ namespace Aurigraph.Capacity.Ceilings;
 internal sealed record LongCalls(IReadOnlyList<TransactionKind> Kinds, double Tps)
 {
     /// <summary>No window waits longer than this for rare calls.</summary>
-    public const double WindowSecondsMax = 300;
+    private const double WindowSecondsMax = 300;
 
     /// <summary>The number of calls in a window then varies by about a fifth.</summary>
     private const double SeenMin = 30;
@@ -53,8 +53,12 @@ internal sealed record LongCalls(IReadOnlyList<TransactionKind> Kinds, double Tp
         // A call that is shorter than the limit breaks it only if it has to wait for another, which is as likely as one is running.
         double running = Math.Min(1, Tps * lengthy.Sum(kind => kind.Share * kind.CpuNs / 1e9));
         double breaking = lengthy.Any(kind => kind.CpuNs / 1e9 >= limit) ? 1 : running;
-        return Math.Min(WindowSecondsMax, Math.Ceiling(SeenMin / (callsPerSecond * breaking)));
+        return SecondsToMeet(callsPerSecond * breaking);
     }
+
+    /// <summary>Seconds that a run needs to meet 30 calls, but at most five minutes.</summary>
+    /// <param name="callsPerSecond">The mean rate of the calls that matter; above 0.</param>
+    public static double SecondsToMeet(double callsPerSecond) => Math.Min(WindowSecondsMax, Math.Ceiling(SeenMin / callsPerSecond));
 
     /// <summary>The wait and its cause as a clause. There is at least one kind.</summary>
     public string Explain(double share)
