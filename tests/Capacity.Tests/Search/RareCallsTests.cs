@@ -36,14 +36,15 @@ public sealed class RareCallsTests
     }
 
     [Theory]
-    [InlineData(10, true)]
-    [InlineData(20, false)]
-    public void Queries_must_also_be_answered_with_that_many_calls(long met, bool fails)
+    [InlineData("400ms", 1, true)]
+    [InlineData("400ms", 0, false)]
+    [InlineData("1ms", 1, false)]
+    public void No_query_may_fail_beside_rare_and_long_calls(string cpu, long refused, bool fails)
     {
-        RunResult result = RunThatMet(met);
-        result = result with { Queries = new QueryFigures(Tps, Tps, Refused: 60, result.Finality, result.Finality) };
+        RunResult result = RunThatMet(30);
+        result = result with { Queries = new QueryFigures(Tps, Tps, refused, result.Finality, result.Finality) };
 
-        Assert.Equal(fails, RareCalls.HiddenFailure(Mix(0.02, "400ms"), result, new PlanTarget(Tps, [])) is not null);
+        Assert.Equal(fails, RareCalls.HiddenFailure(Mix(0.02, cpu), result, new PlanTarget(Tps, [])) is not null);
     }
 
     private static RunResult RunThatMet(long calls)

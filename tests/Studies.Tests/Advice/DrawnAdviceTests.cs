@@ -72,7 +72,7 @@ public sealed class DrawnAdviceTests(ITestOutputHelper output)
 
     private static T Result<T>(Task<T> work) => work.GetAwaiter().GetResult();
 
-    private IEnumerable<string> Flaws(DrawnNeed need, Answer answer)
+    private static IEnumerable<string> Flaws(DrawnNeed need, Answer answer)
     {
         if (Failure(need, answer, 0.9 * answer.Tps) is { } failure)
             yield return $"90 % fails: {failure}{(Failure(need, answer, answer.Tps / 2) is null ? "" : $" {TwiceTooHigh}")}";
@@ -83,7 +83,7 @@ public sealed class DrawnAdviceTests(ITestOutputHelper output)
     }
 
     /// <summary>Why a design does not sustain a load; null if it does.</summary>
-    private string? Failure(DrawnNeed need, Answer answer, double tps, bool restarts = false)
+    private static string? Failure(DrawnNeed need, Answer answer, double tps, bool restarts = false)
     {
         string limits = need.Settings.Single(setting => setting.StartsWith("thresholds=", StringComparison.Ordinal));
         double rarest = need.Scenario.Experiment.Workload.Mix?.Kinds.Min(kind => kind.Share) ?? 1;
@@ -95,9 +95,8 @@ public sealed class DrawnAdviceTests(ITestOutputHelper output)
         double final = run.Finality.Count / (run.Throughput.OfferedTps * plain.Experiment.Duration.Seconds);
         if (!RunJudgement.Holds(run) || run.Stranded is not null || final < 0.999)
             return Invariant($"{RunJudgement.Finding(run)}, {final:P1} final, {run.Thresholds[0].Expression} is {run.Thresholds[0].Actual:0}");
-        // A run sustains its load with 98 % of the queries. The searches aim for 99.9 %, and the log shows where they miss that.
         if (run.Queries is { AnsweredShare: < 0.999 } queries)
-            output.WriteLine(Invariant($"seed {need.Seed}, {answer.Name}: {queries.AnsweredShare:P1} of the queries at {tps:0} TPS"));
+            return Invariant($"{queries.AnsweredShare:P2} of the queries were answered");
         // A store that cannot keep up with merging still commits for minutes.
         SteadinessSeries series = run.Steadiness!;
         var filling = FillTrend.First(series.Fills, series.SamplesBefore(plain.Experiment.Warmup), series.StepSeconds);

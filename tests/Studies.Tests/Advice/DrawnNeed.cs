@@ -6,12 +6,11 @@ using static System.FormattableString;
 namespace Aurigraph.Studies.Tests.Advice;
 
 /// <summary>A small scenario in which traces, bursts, mixes, queries, protocols, regions and large accounts meet at random.</summary>
-/// <param name="Seed">The seed that it was drawn with.</param>
 /// <param name="Settings">Its keys, except for the load.</param>
 /// <param name="Tps">Its planned load.</param>
 /// <param name="Arrival">Its arrivals, unless they follow a trace.</param>
 /// <param name="Trace">The rates of a trace, one for each 2 s of the load; empty if it has none.</param>
-internal sealed record DrawnNeed(int Seed, string[] Settings, int Tps, string Arrival, int[] Trace)
+internal sealed record DrawnNeed(string[] Settings, int Tps, string Arrival, int[] Trace)
 {
     public const int WarmupSeconds = 4;
     public const int LoadSeconds = 12;
@@ -48,7 +47,7 @@ internal sealed record DrawnNeed(int Seed, string[] Settings, int Tps, string Ar
         int peak = Pick(2, 3, 4, 5), height = Pick(2, 4);
         int[] trace = arrival == "trace" ? [.. Enumerable.Range(0, LoadSeconds / 2).Select(step => step == peak ? height : 1)] : [];
         // Between regions, a higher load would need an order of dozens of machines.
-        return new DrawnNeed(seed, settings, Math.Min(Pick(300, 1_000, 3_000, 8_000), hasRegions ? 1_000 : 8_000), arrival, trace);
+        return new DrawnNeed(settings, Math.Min(Pick(300, 1_000, 3_000, 8_000), hasRegions ? 1_000 : 8_000), arrival, trace);
     }
 
     public static LoadedScenario Read(string text, string[] overrides)

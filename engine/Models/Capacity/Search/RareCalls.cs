@@ -25,31 +25,30 @@ internal static class RareCalls
     public static double SecondsToSee(ExperimentDefinition experiment, double tps) =>
         KindsOf(experiment, tps).Select(kind => LongCalls.SecondsToMeet(tps * kind.Share)).DefaultIfEmpty().Max();
 
-    /// <summary>Why the run would fail if it had met more rare calls; null if it would still pass. A search keeps the highest load that
-    /// passed, which favours lucky runs. So a run must pass with one standard deviation more calls than it can expect.</summary>
+    /// <summary>Why a longer run would probably fail, although this one has passed; null if it would not. A search keeps the highest load
+    /// that passed, which favours lucky runs. So a run must have room for one standard deviation more calls than it can expect.</summary>
     public static string? HiddenFailure(ExperimentDefinition experiment, RunResult result, PlanTarget target)
     {
         foreach (TransactionKind kind in KindsOf(experiment, target.Tps))
         {
+            // Queries fail in clusters when calls meet, and the next cluster may be ten times as large as any that this run has seen.
+            if (result.Queries?.AnsweredShare < 1)
+                return $"some queries failed, and calls of the kind `{kind.Name}` may make many more fail in a longer run";
             double expected = kind.Share * result.Finality.Count, unlucky = expected + Math.Sqrt(expected);
             long met = result.Kinds.FirstOrDefault(figures => figures.Name == kind.Name)?.Finality.Count ?? 0;
             // Without a call, the run says nothing about the transactions that wait for one.
-            if (met > 0 && met < unlucky && FailingWithMore(result, target, unlucky / met) is { } failure)
-                return $"{failure} with a few more calls of the kind `{kind.Name}`";
+            if (met > 0 && met < unlucky && LimitBrokenByMore(result, target, unlucky / met) is { } limit)
+                return $"{limit} would fail with a few more calls of the kind `{kind.Name}`";
         }
         return null;
     }
 
-    /// <summary>Slow transactions and failed queries are taken to grow in proportion to the calls. So with twice the calls, p99.5 must
-    /// meet a limit on p99.</summary>
-    private static string? FailingWithMore(RunResult result, PlanTarget target, double factor)
-    {
-        if (factor * (1 - result.Queries?.AnsweredShare) > LoadShares.RefusedMax)
-            return "too many queries would go unanswered";
-        return target.FinalityLimits.Where(limit => limit.Share >= QuantileMin)
-            .Where(limit => FinalityMs(result.FinalityCurve, 100 - (100 * (1 - limit.Share) / factor)) > 1e3 * limit.Seconds)
-            .Select(limit => $"{limit.Expression} would fail").FirstOrDefault();
-    }
+    /// <summary>The slow transactions are taken to grow in proportion to the calls. So with twice the calls, p99.5 must meet a limit on
+    /// p99.</summary>
+    private static string? LimitBrokenByMore(RunResult result, PlanTarget target, double factor) => target.FinalityLimits
+        .Where(limit => limit.Share >= QuantileMin)
+        .Where(limit => FinalityMs(result.FinalityCurve, 100 - (100 * (1 - limit.Share) / factor)) > 1e3 * limit.Seconds)
+        .Select(limit => limit.Expression).FirstOrDefault();
 
     private static IEnumerable<TransactionKind> KindsOf(ExperimentDefinition experiment, double tps) =>
         (experiment.Workload.Mix?.Kinds ?? []).Where(kind => kind.Share < ShareMax && tps * kind.Share * kind.CpuNs / 1e9 >= RunningMin);
