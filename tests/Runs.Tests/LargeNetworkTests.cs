@@ -7,6 +7,8 @@ namespace Aurigraph.Runs.Tests;
 
 public sealed class LargeNetworkTests
 {
+    private static readonly Lazy<ExperimentDefinition> TenThousand = new(() => Read(10_000).Experiment!);
+
     [Fact]
     public void Thousands_of_observers_reach_the_state_of_the_validators_across_a_partition()
     {
@@ -44,7 +46,7 @@ public sealed class LargeNetworkTests
     [InlineData(false, 4_000_000_000, false)]
     [InlineData(true, 4_000_000_000, true)]
     public void The_memory_of_a_run_is_compared_with_that_of_the_machine(bool isLive, long available, bool isShort) =>
-        Assert.Equal(isShort, RunEstimate.MemoryShortage(Read(10_000).Experiment!, isLive, available) is not null);
+        Assert.Equal(isShort, RunEstimate.MemoryShortage(TenThousand.Value, isLive, available) is not null);
 
     [Fact]
     public void A_relay_with_little_memory_keeps_its_children_below_a_parent_with_plenty()

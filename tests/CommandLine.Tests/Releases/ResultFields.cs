@@ -44,7 +44,7 @@ internal static class ResultFields
         "check small.yaml", "diverge small.yaml --set-b seed=7", "replay small.yaml --to 300ms", "rollout small.yaml",
         "plan small.yaml --target 20K/s --no-verify --set " +
         "'costs={ base: free, verifySignature: { value: 200us, range: [100us, 400us], source: guess } }'",
-        "plan small.yaml --target 2K/s", "plan small.yaml --target 1G/s --no-verify", "elections --trials 10",
+        "plan small.yaml --target 2K/s", "plan small.yaml --target 1G/s --no-verify --fix deployment", "elections --trials 10",
         "fuzz failing.yaml --seeds 1", "shrink failing.yaml", "conformance vote.txt", "linearizability stale.log",
         "history list", "history show latest", "history tag latest kept", "history trend finality.p95",
         "compare small.yaml slower.yaml --seeds 2",

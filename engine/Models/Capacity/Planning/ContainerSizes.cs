@@ -41,11 +41,20 @@ internal sealed class ContainerSizes(DesignSpace space, Shortage shortage)
 
     private static ByteCount CacheWithout(ExperimentDefinition experiment, Container container, Func<StoreModel, bool> reads)
     {
-        ByteCount cache = container.CacheIn(experiment.Storage);
-        while (container.Role != NodeRole.Slim && cache.Bytes < MemoryBytesMax / 4
-            && reads(StoreModel.Of(experiment, container.WithCache(experiment.Storage, cache))))
-            cache = new ByteCount(Math.Max(64_000_000, 2 * cache.Bytes));
-        return cache;
+        bool IsTooSmall(ByteCount cache) => reads(StoreModel.Of(experiment, container.WithCache(experiment.Storage, cache)));
+        List<ByteCount> sizes = [container.CacheIn(experiment.Storage)];
+        if (container.Role == NodeRole.Slim || !IsTooSmall(sizes[0]))
+            return sizes[0];
+        while (sizes[^1].Bytes < MemoryBytesMax / 4)
+            sizes.Add(new ByteCount(Math.Max(64_000_000, 2 * sizes[^1].Bytes)));
+        // A larger cache never misses more. A search asks this for each of its layouts, so it pays to bisect.
+        (int small, int enough) = (0, sizes.Count - 1);
+        while (enough - small > 1)
+        {
+            int middle = (small + enough) / 2;
+            (small, enough) = IsTooSmall(sizes[middle]) ? (middle, enough) : (small, middle);
+        }
+        return sizes[enough];
     }
 
     /// <summary>Adds memory, and makes each host as large as its containers.</summary>
