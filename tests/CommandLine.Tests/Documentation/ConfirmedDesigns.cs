@@ -22,7 +22,7 @@ internal static class ConfirmedDesigns
     /// <summary>Adds the projected and the live throughput to a table whose first column names the designs.</summary>
     public static string[] AddedTo(string[] table) =>
     [
-        $"{table[0]} Overloaded: predicted TPS | Overloaded: confirmed TPS |",
+        $"{table[0]} Overloaded: predicted TPS | Overloaded: measured TPS |",
         $"{table[1]} ---: | ---: |",
         .. from line in table.Skip(2)
            let design = ReferencePage.Cells(line)[0]
