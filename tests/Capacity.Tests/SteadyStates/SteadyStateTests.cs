@@ -30,6 +30,19 @@ public sealed class SteadyStateTests
         Assert.Equal((outcome, true), (verdict.Outcome, verdict.IsDoubtful));
     }
 
+    [Theory]
+    [InlineData(100, false)]
+    [InlineData(2_000, true)]
+    public void A_backlog_that_grows_no_more_than_random_arrivals_explain_needs_a_longer_window(long inFlight, bool isDoubtful)
+    {
+        SteadinessSeries series = Steady.Steadiness!;
+        long[] growing = [.. series.InFlight.Select((_, sample) => inFlight + (long)(8 * sample * series.StepSeconds))];
+
+        SteadyVerdict verdict = Judge(Steady with { Steadiness = series with { InFlight = growing } });
+
+        Assert.Equal((SteadyOutcome.Overloaded, isDoubtful), (verdict.Outcome, verdict.IsDoubtful));
+    }
+
     [Fact]
     public void Growing_debt_gives_the_time_that_the_load_can_be_sustained()
     {

@@ -11,7 +11,7 @@ namespace Aurigraph.Capacity.SteadyStates;
 /// checked again in a longer window.</para>
 /// <para>2. Neither the backlog nor anything else with a limit grows, with 95 % confidence. Growth of the backlog below 0.1 % of the load
 /// is covered by the first condition. Growth below 0.5 % is checked again in a longer window, because one in twenty steady runs seems to
-/// grow.</para>
+/// grow. So is growth that random arrivals explain.</para>
 /// <para>3. Every condition of the service level holds.</para>
 /// <para>4. The warm-up phase ends before the window.</para>
 /// <para>5. The 95th percentiles of finality in both halves of the window differ by at most 10 %, or by at most a twentieth of the lowest
@@ -60,7 +60,10 @@ public static class SteadyState
         bool grows = trend.Low > 0 && trend.Slope > GrowthMin * offered;
         string growth = Text($"the backlog grows by {trend.Slope:0} transactions per second");
         if (grows && trend.Slope > GrowthCertain * offered)
-            return new SteadyVerdict(SteadyOutcome.Overloaded, growth) { IsTrendOfBacklog = true };
+        {
+            bool mayBeChance = trend.Slope * experiment.Duration.Seconds < GrowthByChance(series, from);
+            return new SteadyVerdict(SteadyOutcome.Overloaded, growth) { IsTrendOfBacklog = true, IsDoubtful = mayBeChance };
+        }
         if (Unanswered(result.Queries) is { } unanswered)
             return unanswered;
         if (result.Thresholds.FirstOrDefault(t => t is { Passed: false, Undecided: false }) is { } missed)
@@ -83,6 +86,10 @@ public static class SteadyState
         return verdict.Outcome == SteadyOutcome.Sustained ? verdict with { IsDoubtful = isDoubtful }
             : verdict with { IsTrendOfBacklog = trend.Slope > 0 };
     }
+
+    /// <summary>With random arrivals, the number of transactions in flight has a Poisson distribution. Returns two standard deviations of
+    /// the difference between two such numbers, which is a large part of a low load with a long finality.</summary>
+    private static double GrowthByChance(SteadinessSeries series, int from) => 2 * Math.Sqrt(2 * series.InFlight.Skip(from).Average());
 
     /// <summary>A backlog rises and falls with each batch. If batches close almost in step with the samples, it seems to grow slowly. A
     /// backlog that really grows also delays each transaction more than the one before.</summary>
