@@ -9,7 +9,7 @@ public sealed class RareCallsTests
 {
     private const double Tps = 1_000;
 
-    private static readonly PlanTarget Target = new(Tps, [new Threshold("finality.p99 < 200ms", "finality.p99", "<", 200)]);
+    private static readonly PlanTarget Target = new(Tps, [new Threshold("finality.p99 < 500ms", "finality.p99", "<", 500)]);
 
     [Theory]
     [InlineData(0.02, "400ms", 150)]
@@ -30,7 +30,7 @@ public sealed class RareCallsTests
     [InlineData(30, false)]
     public void A_limit_must_also_hold_with_one_standard_deviation_more_than_the_20_expected_calls(long met, bool fails)
     {
-        RunResult result = RunThatMet(met) with { FinalityCurve = [new(0, 10), new(99, 150), new(99.5, 300), new(100, 420)] };
+        RunResult result = RunThatMet(met) with { FinalityCurve = [new(0, 10), new(99, 450), new(99.5, 600), new(100, 720)] };
 
         Assert.Equal(fails, RareCalls.HiddenFailure(Mix(0.02, "400ms"), result, Target) is not null);
     }
@@ -47,16 +47,37 @@ public sealed class RareCallsTests
         Assert.Equal(fails, RareCalls.HiddenFailure(Mix(0.02, cpu), result, new PlanTarget(Tps, [])) is not null);
     }
 
+    [Theory]
+    [InlineData(1_000, false)]
+    [InlineData(3_000, true)]
+    public void A_limit_that_only_meeting_calls_break_is_judged_even_if_none_met_in_the_run(double tps, bool fails) =>
+        Assert.Equal(fails, RareCalls.HiddenFailure(Mix(0.02, "400ms"), RunThatMet(30), Target with { Tps = tps }) is not null);
+
+    [Theory]
+    [InlineData("business", 500, false)]
+    [InlineData("business", 1_500, true)]
+    [InlineData("validator", 1_500, false)]
+    public void Meeting_calls_would_make_queries_fail_sooner_at_a_business_node(string role, double tps, bool fails)
+    {
+        ExperimentDefinition design = Mix(0.02, "400ms", "workload.queries.perTransaction=1", $"workload.submitTo={role}");
+
+        Assert.Equal(fails, RareCalls.HiddenFailure(design, RunThatMet(30), new PlanTarget(tps, [])) is not null);
+    }
+
     private static RunResult RunThatMet(long calls)
     {
         RunResult result = SampleRun.At(Mix(0.02, "400ms"), Tps, isOverloaded: false);
         return result with
         {
             Finality = result.Finality with { Count = 100_000 },
+            FinalityCurve = [new(0, 10), new(100, 15)],
             Kinds = [new KindFigures("rare", 0.0002, calls / 100.0, result.Finality with { Count = calls })],
         };
     }
 
-    private static ExperimentDefinition Mix(double percent, string cpu) => SampleRun.Network(1, FormattableString.Invariant(
-        $"workload.mix=[{{name: pay, share: {100 - percent}%}}, {{name: rare, share: {percent}%, cpu: {cpu}}}]"));
+    private static ExperimentDefinition Mix(double percent, string cpu, params string[] more) => SampleRun.Network(1,
+    [
+        FormattableString.Invariant($"workload.mix=[{{name: pay, share: {100 - percent}%}}, {{name: rare, share: {percent}%, cpu: {cpu}}}]"),
+        .. more,
+    ]);
 }
