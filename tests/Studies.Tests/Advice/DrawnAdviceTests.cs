@@ -90,7 +90,9 @@ public sealed class DrawnAdviceTests(ITestOutputHelper output)
         int times = Math.Max(Longer, (int)(RareCallsMin / (rarest * tps) / DrawnNeed.LoadSeconds));
         // The window then begins 21 s after the restart.
         string[] restart = ["faults=[{at: 12s, crash: leader, restartAfter: 3s}]", "warmup=36s", $"duration={(times - 3) * DrawnNeed.LoadSeconds}s"];
-        LoadedScenario plain = DrawnNeed.Read(answer.Scenario, [.. need.Load(tps, times), limits, "seed=777", .. restarts ? restart : []]);
+        LoadedScenario plain = Enumerable.Range(777, 100)
+            .Select(seed => DrawnNeed.Read(answer.Scenario, [.. need.Load(tps, times), limits, $"seed={seed}", .. restarts ? restart : []]))
+            .First(scenario => DrawnNeed.StartsWithFarthestLeader(scenario.Experiment));
         RunResult run = Simulator.Run(plain, null, null, CancellationToken.None).Result;
         double final = run.Finality.Count / (run.Throughput.OfferedTps * plain.Experiment.Duration.Seconds);
         if (!RunJudgement.Holds(run) || run.Stranded is not null || final < 0.999)

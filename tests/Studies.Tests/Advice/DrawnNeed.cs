@@ -1,5 +1,7 @@
+using Aurigraph.Experiment;
 using Aurigraph.Runs;
 using Aurigraph.Scenarios;
+using Aurigraph.Simulation.Elections;
 using Aurigraph.Units;
 using static System.FormattableString;
 
@@ -56,6 +58,11 @@ internal sealed record DrawnNeed(string[] Settings, int Tps, string Arrival, int
         Assert.True(reading.IsValid, string.Join('\n', reading.Errors));
         return new LoadedScenario("drawn.yaml", overrides, reading.Experiment, reading);
     }
+
+    /// <summary>Advice must hold with any leader, and one in the last region is slowest.</summary>
+    public static bool StartsWithFarthestLeader(ExperimentDefinition experiment) =>
+        experiment.Deployment.Containers.All(container => container.Region != Regions[^1])
+        || experiment.Deployment.ContainerOf(FirstLeader.Of(experiment, CancellationToken.None)).Region == Regions[^1];
 
     /// <summary>The user's own load at a mean rate, for a multiple of the scenario's time. A trace repeats.</summary>
     public string[] Load(double tps, int times)

@@ -38,6 +38,10 @@ public sealed record LatencyFloor(
     public static LatencyFloor Of(ExperimentDefinition experiment, double tps) =>
         Of(new Layout(experiment, Layout.LeaderKinds(experiment)[0]), tps);
 
+    /// <summary>Like <see cref="Of(ExperimentDefinition, double)"/>, but the leader is in the region where it is slowest.</summary>
+    internal static LatencyFloor WithAnyLeader(ExperimentDefinition experiment, double tps) =>
+        FarLeaders.Of(experiment) is { } far ? Of(far.Farthest, tps) : Of(experiment, tps);
+
     internal static LatencyFloor Of(Layout layout, double tps) =>
         new LatencyFloorModel(layout, tps).Floor() with { Calls = LongCalls.Of(layout.Experiment, tps) };
 }

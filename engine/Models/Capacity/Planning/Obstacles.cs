@@ -36,7 +36,7 @@ internal static class Obstacles
     /// <summary>The limit on finality that is below the lower bound of finality times a factor; null when there is none.</summary>
     public static PlanObstacle? TooSlow(ExperimentDefinition experiment, PlanTarget target, double stretch)
     {
-        var floor = LatencyFloor.Of(experiment, target.Tps);
+        var floor = LatencyFloor.WithAnyLeader(experiment, target.Tps);
         foreach ((double share, double seconds, string expression) in target.FinalityLimits)
         {
             if (floor.Finality(share) * stretch <= seconds)

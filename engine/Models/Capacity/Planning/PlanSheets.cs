@@ -48,7 +48,7 @@ internal sealed class PlanSheets(DesignSpace space, PlanAim aim, double headroom
             PricePlanned = rules.Prices.Of(planned),
             Bill = Billing.Of(design, space.Target.Tps, rules),
             Ranges = [.. UncertainFigures.Of(design, space)],
-            Floor = LatencyFloor.Of(planned, space.Target.Tps),
+            Floor = LatencyFloor.WithAnyLeader(planned, space.Target.Tps),
         };
     }
 

@@ -89,7 +89,7 @@ internal static class SettingsProfiles
         if (!target.FinalityLimits.Any())
             return null;
         ExperimentDefinition prompt = scenario with { Consensus = scenario.Consensus with { AppendDelay = Duration.Zero } };
-        double left = target.FinalityLimits.Min(limit => limit.Seconds) - LatencyFloor.Of(prompt, tps: 1).WithoutBatching;
+        double left = target.FinalityLimits.Min(limit => limit.Seconds) - LatencyFloor.WithAnyLeader(prompt, tps: 1).WithoutBatching;
         return Math.Max(0, Math.Ceiling(1_000 * SearchConstants.TimerShare * left));
     }
 }

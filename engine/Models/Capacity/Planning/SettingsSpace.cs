@@ -160,7 +160,7 @@ internal sealed class SettingsSpace
 
     private bool IsTimely(ExperimentDefinition experiment, double tps)
     {
-        var floor = LatencyFloor.Of(experiment, tps);
+        var floor = LatencyFloor.WithAnyLeader(experiment, tps);
         return _space.Target.FinalityLimits.All(limit => floor.Finality(limit.Share) <= limit.Seconds);
     }
 

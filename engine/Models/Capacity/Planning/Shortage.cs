@@ -81,7 +81,8 @@ internal sealed class Shortage(DesignSpace space, double load, double headroom, 
 
     /// <summary>The share of the tightest limit on finality that a design needs.</summary>
     private double Lateness(ExperimentDefinition design) => space.Target.FinalityLimits
-        .Select(limit => Stretch * LatencyFloor.Of(design, space.Target.Tps).Finality(limit.Share) / Math.Max(1e-9, limit.Seconds))
+        .Select(limit => Stretch * LatencyFloor.WithAnyLeader(design, space.Target.Tps).Finality(limit.Share)
+            / Math.Max(1e-9, limit.Seconds))
         .DefaultIfEmpty().Max();
 
     private IEnumerable<(string Resource, double Use)> Strains(ExperimentDefinition design)

@@ -1,3 +1,4 @@
+using Aurigraph.Capacity.Ceilings;
 using Aurigraph.Capacity.SteadyStates;
 using Aurigraph.Experiment;
 using Aurigraph.Measurement;
@@ -6,17 +7,21 @@ using Aurigraph.Units;
 namespace Aurigraph.Capacity.Search;
 
 /// <summary>Runs steady loads that start after the first election. If the first leader comes later than expected, the run is repeated with
-/// a later start of the load.</summary>
+/// a later start of the load. If it matters which region leads, the run gets a seed that elects one of the
+/// <see cref="FarLeaders"/>.</summary>
 /// <param name="runner">Runs the experiments.</param>
 /// <param name="end">When a run may end early.</param>
 internal sealed class SteadyRunner(IProbeRunner runner, EarlyEnd end = EarlyEnd.Never)
 {
     private const int AttemptsMax = 3;
 
+    /// <summary>If one of nine validators is far, so many seeds miss it less than once in a thousand.</summary>
+    private const int ElectionsMax = 64;
+
     /// <summary>Runs a scenario under a steady load.</summary>
     /// <param name="scenario">The scenario.</param>
     /// <param name="rate">Offered transactions per second.</param>
-    /// <param name="seed">Seed of the run.</param>
+    /// <param name="seed">Seed of the run, or the one from which its seed follows.</param>
     /// <param name="warmup">Time under load before the window; not evaluated.</param>
     /// <param name="window">Length of the evaluated window.</param>
     /// <param name="conditions">Thresholds to evaluate.</param>
@@ -26,6 +31,8 @@ internal sealed class SteadyRunner(IProbeRunner runner, EarlyEnd end = EarlyEnd.
         CancellationToken cancellation)
     {
         Duration quiet = FirstElection(scenario);
+        if (FarLeaders.Of(scenario) is { } far)
+            seed = await SeedThatElectsAsync(far, scenario, seed, cancellation).ConfigureAwait(false);
         for (int attempt = 1; ; attempt++)
         {
             quiet = Ceiling(quiet + LoadPeriods.Delay(scenario.Workload, quiet + warmup));
@@ -44,6 +51,24 @@ internal sealed class SteadyRunner(IProbeRunner runner, EarlyEnd end = EarlyEnd.
     /// second attempt costs a whole run.</summary>
     public static Duration FirstElection(ExperimentDefinition scenario) =>
         Ceiling((scenario.Consensus.ElectionTimeoutMax * 3L) + (LeaderAnnouncementTime(scenario) * 5L));
+
+    /// <summary>Holds elections without load until a far leader wins; returns the first seed if none does. The load of a run starts after
+    /// its election, so it does not change the winner.</summary>
+    private async Task<ulong> SeedThatElectsAsync(
+        FarLeaders far, ExperimentDefinition scenario, ulong first, CancellationToken cancellation)
+    {
+        ExperimentDefinition idle = new SteadyLoad(0, Duration.Zero, FirstElection(scenario)) { Clients = SteadyClients.Plain }
+            .On(scenario with { Thresholds = [] });
+        for (ulong election = 0; election < ElectionsMax; election++)
+        {
+            // The seeds of a study are consecutive, and this step keeps them apart.
+            ulong seed = unchecked(first + (election * CapacitySettings.SeedsMax));
+            RunResult result = await runner.RunAsync(idle with { Seed = seed }, cancellation).ConfigureAwait(false);
+            if (result.Leaders is [.., var last] && far.Contains(last.Leader))
+                return seed;
+        }
+        return first;
+    }
 
     /// <summary>Time until every node knows a new leader: a heartbeat interval plus the longest latency.</summary>
     private static Duration LeaderAnnouncementTime(ExperimentDefinition scenario) =>
