@@ -55,13 +55,15 @@ public sealed class RareCallsTests
 
     [Theory]
     [InlineData("business", 500, false)]
-    [InlineData("business", 1_500, true)]
-    [InlineData("validator", 1_500, false)]
+    [InlineData("business", 2_000, true)]
+    [InlineData("validator", 2_000, false)]
     public void Meeting_calls_would_make_queries_fail_sooner_at_a_business_node(string role, double tps, bool fails)
     {
-        ExperimentDefinition design = Mix(0.02, "400ms", "workload.queries.perTransaction=1", $"workload.submitTo={role}");
+        ExperimentDefinition design = Mix(0.02, "400ms", $"workload.submitTo={role}");
+        RunResult result = RunThatMet(30);
+        result = result with { Queries = new QueryFigures(tps, tps, 0, result.Finality, result.Finality) };
 
-        Assert.Equal(fails, RareCalls.HiddenFailure(design, RunThatMet(30), new PlanTarget(tps, [])) is not null);
+        Assert.Equal(fails, RareCalls.HiddenFailure(design, result, new PlanTarget(tps, [])) is not null);
     }
 
     private static RunResult RunThatMet(long calls)

@@ -65,11 +65,11 @@ internal static class RareCalls
             if (queue.ShareHeldUp(Math.Max(0, seconds - usual), executions: 1) > 1 - share)
                 return $"{expression} would fail {cause}";
         }
-        if (experiment.Workload.QueriesPerTransaction == 0)
+        if (result.Queries?.Staleness.P50 / 1e3 is not { } usualLag)
             return null;
         // A business node gets an entry only after a validator has executed it.
         int executions = experiment.Workload.SubmitTo == NodeRole.Validator ? 1 : 2;
-        double lagLeft = Math.Max(0, (LagSecondsMax * experiment.Live.Slowdown) - usual);
+        double lagLeft = Math.Max(0, (LagSecondsMax * experiment.Live.Slowdown) - usualLag);
         return queue.ShareHeldUp(lagLeft, executions) > QueriesLostMax ? $"too many queries would fail {cause}" : null;
     }
 
