@@ -24,15 +24,25 @@ public sealed class RareCallsTests
         Assert.Equal(150, new PlanTarget(Tps, []).WindowForLongCalls(Mix(0.02, "400ms")).Seconds, tolerance: 1);
 
     [Theory]
-    [InlineData(10, true)]
-    [InlineData(20, true)]
-    [InlineData(23, false)]
-    [InlineData(30, false)]
-    public void A_limit_must_also_hold_with_one_standard_deviation_more_than_the_20_expected_calls(long met, bool fails)
+    [InlineData(20, 4, false)]
+    [InlineData(20, 12, true)]
+    [InlineData(8, 4.5, true)]
+    [InlineData(50, 12, false)]
+    public void A_limit_fails_if_each_call_left_a_long_backlog_however_few_the_run_met(long met, double percentHeldUp, bool fails)
     {
-        RunResult result = RunThatMet(met) with { FinalityCurve = [new(0, 10), new(99, 450), new(99.5, 600), new(100, 720)] };
+        // The run can expect 20 calls, which without a backlog hold up 4 % of the transactions for 200 ms.
+        RunResult result = RunThatMet(met) with { FinalityCurve = [new(0, 10), new(100 - percentHeldUp, 210), new(100, 420)] };
 
         Assert.Equal(fails, RareCalls.HiddenFailure(Mix(0.02, "400ms"), result, Target) is not null);
+    }
+
+    [Fact]
+    public void A_run_that_met_no_call_does_not_show_that_a_limit_holds()
+    {
+        var target = new PlanTarget(Tps, [new Threshold("finality.p99 < 200ms", "finality.p99", "<", 200)]);
+
+        Assert.StartsWith("finality.p99 < 200ms would fail", RareCalls.HiddenFailure(Mix(0.02, "400ms"), RunThatMet(0), target),
+            StringComparison.Ordinal);
     }
 
     [Theory]
@@ -44,7 +54,7 @@ public sealed class RareCallsTests
         RunResult result = RunThatMet(30);
         result = result with { Queries = new QueryFigures(Tps, Tps, refused, result.Finality, result.Finality) };
 
-        Assert.Equal(fails, RareCalls.HiddenFailure(Mix(0.02, cpu), result, new PlanTarget(Tps, [])) is not null);
+        Assert.Equal(fails, RareCalls.HiddenFailure(Mix(0.02, cpu), result, new PlanTarget(Tps / 2, [])) is not null);
     }
 
     [Theory]

@@ -20,8 +20,10 @@ internal static class RareCalls
     /// <summary>A node that is further behind refuses queries.</summary>
     private const double LagSecondsMax = 1;
 
-    /// <summary>A guess: lower quantiles depend mostly on the other transactions.</summary>
-    private const double QuantileMin = 0.9;
+    /// <summary>A guess: a larger factor would come from other delays than the backlog of a call.</summary>
+    private const double BacklogFactorMax = 3;
+
+    private const double BacklogFactorStep = 1.05;
 
     /// <summary>Seconds that a run needs to meet enough calls of each such kind; 0 without such a kind.</summary>
     /// <param name="experiment">Has the mix.</param>
@@ -29,37 +31,18 @@ internal static class RareCalls
     public static double SecondsToSee(ExperimentDefinition experiment, double tps) =>
         KindsOf(experiment, tps).Select(kind => LongCalls.SecondsToMeet(tps * kind.Share)).DefaultIfEmpty().Max();
 
-    /// <summary>Why a longer run would probably fail, although this one has passed; null if it would not. A search keeps the highest load
-    /// that passed, which favours lucky runs. So a run must have room for one standard deviation more calls than it can expect.
-    /// Calls meet each other too seldom for any run to show how often, so a <see cref="CallQueue"/> judges that.</summary>
-    public static string? HiddenFailure(ExperimentDefinition experiment, RunResult result, PlanTarget target) =>
-        FailureByMoreCalls(experiment, result, target) ?? FailureByMeetingCalls(experiment, result, target);
-
-    private static string? FailureByMoreCalls(ExperimentDefinition experiment, RunResult result, PlanTarget target)
-    {
-        foreach (TransactionKind kind in KindsOf(experiment, target.Tps))
-        {
-            // Queries fail in clusters when calls meet, and the next cluster may be ten times as large as any that this run has seen.
-            if (result.Queries?.AnsweredShare < 1)
-                return $"some queries failed, and calls of the kind `{kind.Name}` may make many more fail in a longer run";
-            double expected = kind.Share * result.Finality.Count, unlucky = expected + Math.Sqrt(expected);
-            long met = FinalityOf(kind, result)?.Count ?? 0;
-            // Without a call, the run says nothing about the transactions that wait for one.
-            if (met > 0 && met < unlucky && LimitBrokenByMore(result, target, unlucky / met) is { } limit)
-                return $"{limit} would fail with a few more calls of the kind `{kind.Name}`";
-        }
-        return null;
-    }
-
-    private static string? FailureByMeetingCalls(ExperimentDefinition experiment, RunResult result, PlanTarget target)
+    /// <summary>Why a longer run would probably fail, although this one has passed; null if it would not. A run may meet few calls by luck,
+    /// and calls meet each other too seldom for any run to show how often. So a <see cref="CallQueue"/> judges both.</summary>
+    public static string? HiddenFailure(ExperimentDefinition experiment, RunResult result, PlanTarget target)
     {
         TransactionKind[] kinds = [.. KindsOf(experiment, target.Tps)];
-        if (kinds.Length == 0 || result.Finality.P50 / 1e3 is not { } usual)
+        if (kinds.MaxBy(kind => kind.CpuNs) is not { } longest || result.Finality.P50 / 1e3 is not { } usual)
             return null;
-        // A call that shares its core takes longer than its CPU time.
-        double Seconds(TransactionKind kind) => Math.Max(kind.CpuNs / 1e9, (FinalityOf(kind, result)?.P50 / 1e3 ?? 0) - usual);
-        var queue = new CallQueue(experiment.Workload, target.Tps, [.. kinds.Select(kind => (kind.Share, Seconds(kind)))]);
-        string cause = $"in a longer run, when calls of the kind `{kinds.MaxBy(Seconds)!.Name}` meet";
+        // Queries fail in clusters when calls meet, and the next cluster may be ten times as large as any that this run has seen.
+        if (result.Queries?.AnsweredShare < 1)
+            return $"some queries failed, and calls of the kind `{longest.Name}` may make many more fail in a longer run";
+        CallQueue queue = QueueOf(experiment, result, kinds, target.Tps, usual);
+        string cause = $"in a longer run, behind calls of the kind `{longest.Name}`";
         foreach ((double share, double seconds, string expression) in target.FinalityLimits)
         {
             if (queue.ShareHeldUp(Math.Max(0, seconds - usual), executions: 1) > 1 - share)
@@ -73,25 +56,43 @@ internal static class RareCalls
         return queue.ShareHeldUp(lagLeft, executions) > QueriesLostMax ? $"too many queries would fail {cause}" : null;
     }
 
+    /// <summary>The queue that matches a run whose median finality is <paramref name="usual"/> seconds. A busy node needs time to work off
+    /// the backlog of a call, which has the same effect as more frequent calls. So the rate of the queue rises until it holds up as many
+    /// transactions as the calls of the run did.</summary>
+    private static CallQueue QueueOf(ExperimentDefinition experiment, RunResult result, TransactionKind[] kinds, double tps, double usual)
+    {
+        // A call that shares its core takes longer than its CPU time.
+        double Seconds(TransactionKind kind) => Math.Max(kind.CpuNs / 1e9, (FinalityOf(kind, result)?.P50 / 1e3 ?? 0) - usual);
+        CallQueue At(double factor) => new(experiment.Workload, factor * tps, [.. kinds.Select(kind => (kind.Share, Seconds(kind)))]);
+        double met = kinds.Sum(kind => (FinalityOf(kind, result)?.Count ?? 0) * Seconds(kind));
+        double expected = kinds.Sum(kind => kind.Share * result.Finality.Count * Seconds(kind));
+        double noticeable = kinds.Max(Seconds) / 2;
+        // The wait for a batch would hide a shorter delay.
+        if (met == 0 || noticeable < experiment.Batching.MaxDelay.Seconds)
+            return At(1);
+        double heldUp = ShareSlowerThan(result.FinalityCurve, 1e3 * (usual + noticeable)), backlog = 1;
+        while (backlog < BacklogFactorMax && At(backlog * met / expected).ShareHeldUp(noticeable, executions: 1) < heldUp)
+            backlog *= BacklogFactorStep;
+        return At(backlog);
+    }
+
     private static Distribution? FinalityOf(TransactionKind kind, RunResult result) =>
         result.Kinds.FirstOrDefault(figures => figures.Name == kind.Name)?.Finality;
-
-    /// <summary>The slow transactions are taken to grow in proportion to the calls. So with twice the calls, p99.5 must meet a limit on
-    /// p99.</summary>
-    private static string? LimitBrokenByMore(RunResult result, PlanTarget target, double factor) => target.FinalityLimits
-        .Where(limit => limit.Share >= QuantileMin)
-        .Where(limit => FinalityMs(result.FinalityCurve, 100 - (100 * (1 - limit.Share) / factor)) > 1e3 * limit.Seconds)
-        .Select(limit => limit.Expression).FirstOrDefault();
 
     private static IEnumerable<TransactionKind> KindsOf(ExperimentDefinition experiment, double tps) =>
         (experiment.Workload.Mix?.Kinds ?? [])
             .Where(kind => kind.Share < ShareMax && tps * kind.Share * kind.CpuNs / 1e9 >= QueriesLostMax);
 
-    /// <summary>Interpolates a curve, which ends at the percentile 100.</summary>
-    private static double FinalityMs(IReadOnlyList<PercentilePoint> curve, double percentile)
+    /// <summary>Interpolates a rising curve; 0 if it has no slower point.</summary>
+    private static double ShareSlowerThan(IReadOnlyList<PercentilePoint> curve, double milliseconds)
     {
-        (PercentilePoint below, PercentilePoint above) = curve.Zip(curve.Skip(1)).First(pair => pair.Second.Percentile >= percentile);
-        double along = (percentile - below.Percentile) / (above.Percentile - below.Percentile);
-        return double.Lerp(below.Milliseconds, above.Milliseconds, along);
+        foreach ((PercentilePoint below, PercentilePoint above) in curve.Zip(curve.Skip(1)))
+        {
+            if (above.Milliseconds <= milliseconds)
+                continue;
+            double along = (milliseconds - below.Milliseconds) / (above.Milliseconds - below.Milliseconds);
+            return 1 - (double.Lerp(below.Percentile, above.Percentile, along) / 100);
+        }
+        return 0;
     }
 }
