@@ -1,3 +1,4 @@
+using Aurigraph.Capacity.Planning;
 using Aurigraph.Capacity.Search;
 using Aurigraph.Capacity.Study;
 using Aurigraph.Experiment;
@@ -38,5 +39,26 @@ public sealed class FarLeaderTests
             Probe answer = await probe.AskAsync(design, 500, seed, CancellationToken.None);
             Assert.True(answer.IsSustained == isSustained, $"seed {seed}: p95 is {answer.Finality.P95} ms; {answer.Reason}");
         }
+    }
+
+    [Fact]
+    public async Task If_the_farthest_validator_cannot_win_a_probe_takes_the_slowest_that_can()
+    {
+        // A vote takes 90 ms between Europe and America, and at least 150 ms from Asia.
+        ExperimentDefinition design = DrawnNeed.Read(ThreeRegions, ["consensus={electionTimeout: 120ms, heartbeat: 30ms}"]).Experiment;
+        var probe = new LoadProbe(new SimulatedProbes(1, null), []);
+
+        for (ulong seed = 1; seed <= 3; seed++)
+            Assert.InRange((await probe.AskAsync(design, 500, seed, CancellationToken.None)).Finality.P50!.Value, 180, 300);
+    }
+
+    [Fact]
+    public void A_plan_names_the_region_whose_leader_misses_the_limit()
+    {
+        ExperimentDefinition design = DrawnNeed.Read(ThreeRegions, ["thresholds=[finality.p95 < 300ms]"]).Experiment;
+
+        PlanObstacle? obstacle = Aurigraph.Capacity.Planning.Obstacles.TooSlow(design, new PlanTarget(500, design.Thresholds), stretch: 1);
+
+        Assert.EndsWith("if a validator in ap-northeast leads", obstacle?.Formula, StringComparison.Ordinal);
     }
 }

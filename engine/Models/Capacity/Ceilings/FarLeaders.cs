@@ -10,14 +10,16 @@ internal sealed class FarLeaders
     /// <summary>A guess: a region counts as far if its distance is at least this share of the longest.</summary>
     private const double DistanceShareMin = 0.95;
 
-    private readonly Deployment _deployment;
-    private readonly string?[] _regions;
+    // One place for each region that has validators, the slowest first.
+    private readonly (Layout Layout, double Distance)[] _places;
 
-    private FarLeaders(Layout farthest, string?[] regions) =>
-        (Farthest, _deployment, _regions) = (farthest, farthest.Experiment.Deployment, regions);
+    private FarLeaders((Layout Layout, double Distance)[] places) => _places = places;
 
     /// <summary>The layout with the slowest leader.</summary>
-    public Layout Farthest { get; }
+    public Layout Farthest => _places[0].Layout;
+
+    /// <summary>The region of that leader; null if its container names none.</summary>
+    public string? Region => RegionOf(Farthest);
 
     /// <summary>Returns null if it does not matter which region leads.</summary>
     public static FarLeaders? Of(ExperimentDefinition experiment)
@@ -26,16 +28,22 @@ internal sealed class FarLeaders
             .DistinctBy(container => container.Item.Region).Select(container => container.Index)];
         if (leaders.Length < 2)
             return null;
-        (Layout Layout, double Distance)[] places =
-            [.. leaders.Select(leader => new Layout(experiment, leader)).Select(layout => (layout, Distance(layout)))];
-        (Layout farthest, double longest) = places.MaxBy(place => place.Distance);
-        string?[] regions = [.. places.Where(place => place.Distance >= DistanceShareMin * longest)
-            .Select(place => place.Layout.Containers[place.Layout.Leader].Region)];
-        return regions.Length == places.Length ? null : new FarLeaders(farthest, regions);
+        IEnumerable<Layout> layouts = leaders.Select(leader => new Layout(experiment, leader));
+        var far = new FarLeaders([.. layouts.Select(layout => (layout, Seconds: Distance(layout))).OrderByDescending(p => p.Seconds)]);
+        return far.IsFar(far._places[^1].Distance) ? null : far;
     }
 
-    /// <summary>Whether a validator is in one of the regions.</summary>
-    public bool Contains(NodeId validator) => _regions.Contains(_deployment.ContainerOf(validator).Region);
+    /// <summary>Whether a leader at a distance in seconds is about as slow as the slowest.</summary>
+    public bool IsFar(double distance) => distance >= DistanceShareMin * _places[0].Distance;
+
+    /// <summary>The distance of a leader in the region of a validator, in seconds.</summary>
+    public double DistanceOf(NodeId validator)
+    {
+        string? region = Farthest.Experiment.Deployment.ContainerOf(validator).Region;
+        return _places.First(place => RegionOf(place.Layout) == region).Distance;
+    }
+
+    private static string? RegionOf(Layout layout) => layout.Containers[layout.Leader].Region;
 
     /// <summary>Seconds for the round trips from the leader to its quorum, and to the most distant admitting node.</summary>
     private static double Distance(Layout layout) => LatencyFloor.Of(layout, tps: 1).Ordering

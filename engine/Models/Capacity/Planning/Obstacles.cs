@@ -42,8 +42,9 @@ internal static class Obstacles
             if (floor.Finality(share) * stretch <= seconds)
                 continue;
             bool isOfCalls = floor.Calls.Wait(share) >= floor.Finality(share);
+            string leader = FarLeaders.Of(experiment)?.Region is { } region ? $", if a validator in {region} leads" : "";
             string formula = isOfCalls ? $"{expression}: {floor.Calls.Explain(share)}"
-                : $"{expression}: {Explain(floor, share)} = {Figures.Time(floor.Finality(share))} without queueing";
+                : $"{expression}: {Explain(floor, share)} = {Figures.Time(floor.Finality(share))} without queueing{leader}";
             return new PlanObstacle("finality", "finality", 0, formula)
             {
                 Slower = Slower(target, floor.Finality(share)),

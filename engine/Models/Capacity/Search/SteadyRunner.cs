@@ -52,22 +52,24 @@ internal sealed class SteadyRunner(IProbeRunner runner, EarlyEnd end = EarlyEnd.
     public static Duration FirstElection(ExperimentDefinition scenario) =>
         Ceiling((scenario.Consensus.ElectionTimeoutMax * 3L) + (LeaderAnnouncementTime(scenario) * 5L));
 
-    /// <summary>Holds elections without load until a far leader wins; returns the first seed if none does. The load of a run starts after
-    /// its election, so it does not change the winner.</summary>
+    /// <summary>Holds elections without load until a far leader wins, or else takes the slowest winner: a validator cannot win if its
+    /// votes take longer than the election timeout. The load of a run starts after its election, so it does not change the
+    /// winner.</summary>
     private async Task<ulong> SeedThatElectsAsync(
         FarLeaders far, ExperimentDefinition scenario, ulong first, CancellationToken cancellation)
     {
         ExperimentDefinition idle = new SteadyLoad(0, Duration.Zero, FirstElection(scenario)) { Clients = SteadyClients.Plain }
             .On(scenario with { Thresholds = [] });
-        for (ulong election = 0; election < ElectionsMax; election++)
+        (ulong Seed, double Distance) slowest = (first, 0);
+        for (ulong election = 0; election < ElectionsMax && !far.IsFar(slowest.Distance); election++)
         {
             // The seeds of a study are consecutive, and this step keeps them apart.
             ulong seed = unchecked(first + (election * CapacitySettings.SeedsMax));
             RunResult result = await runner.RunAsync(idle with { Seed = seed }, cancellation).ConfigureAwait(false);
-            if (result.Leaders is [.., var last] && far.Contains(last.Leader))
-                return seed;
+            if (result.Leaders is [.., var last] && far.DistanceOf(last.Leader) > slowest.Distance)
+                slowest = (seed, far.DistanceOf(last.Leader));
         }
-        return first;
+        return slowest.Seed;
     }
 
     /// <summary>Time until every node knows a new leader: a heartbeat interval plus the longest latency.</summary>
