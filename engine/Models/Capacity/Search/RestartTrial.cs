@@ -12,7 +12,8 @@ namespace Aurigraph.Capacity.Search;
 /// <param name="serviceLevel">The conditions that must hold again after the recovery.</param>
 /// <param name="design">The design.</param>
 /// <param name="highest">Its highest load, transactions per second; above 0.</param>
-/// <param name="undisturbed">One of its runs without faults, which shows how far nodes lag anyway.</param>
+/// <param name="undisturbed">One of its runs without faults, which shows how far nodes lag anyway. The trial takes its seed, so
+/// that it restarts the same leader: one in a distant region is also the slowest to catch up.</param>
 internal sealed class RestartTrial(
     IProbeRunner runner, IReadOnlyList<Threshold> serviceLevel, ExperimentDefinition design, double highest, RunResult undisturbed)
 {
@@ -73,7 +74,8 @@ internal sealed class RestartTrial(
     {
         Duration quiet = SteadyRunner.FirstElection(design), crash = quiet + DesignTrial.Warmup;
         Duration window = LoadPeriods.WholeCycles(design, DesignTrial.FirstWindow(design, tps));
-        ExperimentDefinition steady = SteadyLoad.AtWorst(design, tps, design.Seed, quiet, DesignTrial.Warmup, Outage + recovery + window);
+        ExperimentDefinition steady =
+            SteadyLoad.AtWorst(design, tps, undisturbed.Seed, quiet, DesignTrial.Warmup, Outage + recovery + window);
         double offered = tps * WorstStretch.Of(design.Workload).Mean;
         var target = new PlanTarget(offered, [.. serviceLevel.Where(IsOfWindow), CaughtUp(undisturbed)]);
         return steady with
