@@ -89,7 +89,8 @@ public sealed class RareCallsTests
 
     private static ExperimentDefinition Mix(double percent, string cpu, params string[] more) => SampleRun.Network(1,
     [
-        FormattableString.Invariant($"workload.mix=[{{name: pay, share: {100 - percent}%}}, {{name: rare, share: {percent}%, cpu: {cpu}}}]"),
+        FormattableString.Invariant(
+            $"workload.mix=[{{name: pay, share: {100 - percent}%}}, {{name: rare, share: {percent}%, cpu: {cpu}}}]"),
         .. more,
     ]);
 }

@@ -15,7 +15,7 @@ internal static class RareCalls
     private const double ShareMax = 0.005;
 
     /// <summary>The share of its queries that a probe may lose. A kind that runs for less of the time cannot delay more of them.</summary>
-    private const double QueriesLostMax = 0.001;
+    private const double QueriesLostMax = LoadShares.RefusedMax;
 
     /// <summary>A node that is further behind refuses queries.</summary>
     private const double LagSecondsMax = 1;

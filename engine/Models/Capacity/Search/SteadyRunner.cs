@@ -15,7 +15,7 @@ internal sealed class SteadyRunner(IProbeRunner runner, EarlyEnd end = EarlyEnd.
 {
     private const int AttemptsMax = 3;
 
-    /// <summary>If one of nine validators is far, so many seeds miss it less than once in a thousand.</summary>
+    /// <summary>Enough to elect one given validator out of nine, with a chance above 99.9 %.</summary>
     private const int ElectionsMax = 64;
 
     /// <summary>Runs a scenario under a steady load.</summary>
