@@ -30,6 +30,9 @@ public sealed class KeptFoldersTests
     private const string Fifth = "7cd25d2c/cluster";
     private const string FifthWhole = "7cd25d2c/whole";
     private const string FifthUpgraded = "7cd25d2c/upgraded";
+    private const string Sixth = "f3485a82/cluster";
+    private const string SixthWhole = "f3485a82/whole";
+    private const string SixthUpgraded = "f3485a82/upgraded";
 
     private static readonly NodeId Lagging = NodeId.Validator(3);
     private static readonly NodeId Origin = NodeId.Business(1);
@@ -49,6 +52,9 @@ public sealed class KeptFoldersTests
     [InlineData(Fifth)]
     [InlineData(FifthWhole)]
     [InlineData(FifthUpgraded)]
+    [InlineData(Sixth)]
+    [InlineData(SixthWhole)]
+    [InlineData(SixthUpgraded)]
     public async Task Log_and_archive_hold_every_transfer_and_some_come_after_the_checkpoint(string name)
     {
         var kept = KeptCluster.Read(name);
@@ -75,6 +81,9 @@ public sealed class KeptFoldersTests
     [InlineData(Fifth, false)]
     [InlineData(FifthWhole, false)]
     [InlineData(FifthUpgraded, false)]
+    [InlineData(Sixth, false)]
+    [InlineData(SixthWhole, false)]
+    [InlineData(SixthUpgraded, false)]
     public async Task All_nodes_reach_the_hashes_that_the_release_reported_and_go_on_alike(string name, bool executesAgain)
     {
         var kept = KeptCluster.Read(name);

@@ -19,6 +19,9 @@ public sealed class KeptVerdictTests
     [InlineData("7cd25d2c/cluster")]
     [InlineData("7cd25d2c/whole")]
     [InlineData("7cd25d2c/upgraded")]
+    [InlineData("f3485a82/cluster")]
+    [InlineData("f3485a82/whole")]
+    [InlineData("f3485a82/upgraded")]
     public async Task The_folders_of_a_release_are_intact_until_the_archive_is_lost(string name)
     {
         await using RunningNodes nodes = KeptCluster.Unpack(name);
