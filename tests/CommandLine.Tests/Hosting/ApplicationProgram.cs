@@ -26,7 +26,8 @@ internal static class ApplicationProgram
         string chosen = args.Single(argument => argument.StartsWith(Option, StringComparison.Ordinal));
         IApplication application = chosen[Option.Length..].Split(',') is [var version, var step]
             ? new Tally(int.Parse(version, CultureInfo.InvariantCulture), int.Parse(step, CultureInfo.InvariantCulture))
-            : Array.Find<IApplication>([new Fees(), new KeyedTally()], other => chosen == ArgumentFor(other)) ?? new SmallBank();
+            : Array.Find<IApplication>([new Fees(), new KeyedTally(), new Shelf()], other => chosen == ArgumentFor(other))
+                ?? new SmallBank();
         return AurigraphSim.RunAsync([.. args.Where(argument => argument != chosen)], application);
     }
 }

@@ -28,6 +28,7 @@ public sealed class BatchReaderTests
     public void Any_message_is_read_or_refused_as_by_the_generated_parser()
     {
         var draws = new SeededGenerator(1);
+        MessageParser<Batch> known = Batch.Parser.WithDiscardUnknownFields(true);
         byte[] Drawn() => BatchOf((int)draws.NextInt64(3) * 100, (int)draws.NextInt64(2) * 8).ToByteArray();
         for (int round = 0; round < 2_000; round++)
         {
@@ -36,7 +37,7 @@ public sealed class BatchReaderTests
                 message[draws.NextInt64(Math.Min(4, message.Length))] = (byte)draws.NextInt64(256);
             var bytes = new ReadOnlySequence<byte>(message, 0, round % 3 == 2 ? (int)draws.NextInt64(message.Length + 1) : message.Length);
 
-            Assert.Equal(OrNull(() => Batch.Parser.ParseFrom(bytes)), OrNull(() => BatchReader.Read(bytes, _pool)));
+            Assert.Equal(OrNull(() => known.ParseFrom(bytes)), OrNull(() => BatchReader.Read(bytes, _pool)));
         }
     }
 

@@ -16,6 +16,8 @@ internal sealed class FakeNodeView(NodeId id) : INodeView
 
     public NodeEntrance? Entrance { get; set; }
 
+    public ConnectionMemory Connections { get; set; } = ConnectionMemory.Unlimited();
+
     public AccountQueries? Accounts { get; set; }
 
     public NodeIdentity Identity { get; set; } = new()

@@ -1,6 +1,7 @@
 using System.Buffers;
 using System.Net;
 using System.Net.Sockets;
+using Aurigraph.Live.Endpoints.Connections;
 using Aurigraph.Live.Endpoints.Serving;
 using Microsoft.AspNetCore.Connections;
 using Microsoft.AspNetCore.Server.Kestrel.Transport.Sockets;
@@ -30,7 +31,8 @@ public sealed class LargeBuffersTests
     [Fact]
     public async Task Connections_of_the_web_server_use_the_large_buffers()
     {
-        var sockets = new SocketTransportFactory(Options.Create(LargeBuffers.NewSocketOptions()), NullLoggerFactory.Instance);
+        using var buffers = new CountedBuffers(new LargeBuffers(), _ => { });
+        var sockets = new SocketTransportFactory(Options.Create(PortSockets.OptionsFor(buffers, Asked)), NullLoggerFactory.Instance);
         await using IConnectionListener listener = await sockets.BindAsync(new IPEndPoint(IPAddress.Loopback, 0));
         using var client = new TcpClient();
         await client.ConnectAsync((IPEndPoint)listener.EndPoint);

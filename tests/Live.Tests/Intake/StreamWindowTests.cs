@@ -2,8 +2,11 @@ using System.Buffers.Binary;
 using System.IO.Pipelines;
 using Aurigraph.Experiment;
 using Aurigraph.Live.Endpoints;
+using Aurigraph.Live.Endpoints.Connections;
 using Aurigraph.Live.Grpc;
+using Aurigraph.Live.Network;
 using Aurigraph.Worlds.Intake;
+using Microsoft.AspNetCore.Connections;
 
 namespace Aurigraph.Live.Tests.Intake;
 
@@ -24,8 +27,11 @@ public sealed class StreamWindowTests
         var body = new Pipe(new PipeOptions(pauseWriterThreshold: 0));
         await body.Writer.WriteAsync(window);
         var room = new CallMemory(CallMemory.BatchStreamBytes, transactions: 0);
+        EndpointSettings settings = new();
+        ConnectionGate gate = new(settings, ConnectionMemory.Unlimited(), DescriptorReserve.OfProcess, new EndpointRefusals());
+        GatedConnection connection = new(new DefaultConnectionContext(), gate, new ConnectionCosts(IsGrpc: true, settings));
 
-        await using StreamMemory stream = StreamMemory.TryOpen(room, body.Reader, new EndpointSettings())!;
+        await using StreamMemory stream = StreamMemory.TryOpen(new StreamClaim(room, connection), body.Reader, settings)!;
 
         Assert.True(await stream.TryAdmitNextAsync(CancellationToken.None));
     }

@@ -52,6 +52,34 @@ public sealed class OwnApplicationTests
     }
 
     [Fact]
+    public void A_call_that_only_runs_while_something_else_fails_is_not_named()
+    {
+        CallWatch watch = NewWatch();
+        string? blame = "not asked";
+
+        Run(new Adding(1) { Then = () => blame = watch.Explain(new InsufficientMemoryException()) }, watch);
+
+        Assert.Equal((null, null), (blame, watch.Obstacle));
+    }
+
+    [Theory]
+    [InlineData(1_000_000, false)]
+    [InlineData(20_000_000, true)]
+    public void A_call_that_finds_the_heap_full_is_named_only_if_it_has_taken_much_of_it(int allocated, bool isNamed)
+    {
+        CallWatch watch = NewWatch();
+        void Allocate()
+        {
+            GC.KeepAlive(new byte[allocated]);
+            throw new InsufficientMemoryException();
+        }
+
+        Exception thrown = Assert.Throws<InsufficientMemoryException>(() => Run(new Adding(1) { Then = Allocate }, watch));
+
+        Assert.Equal(isNamed, watch.Explain(thrown, isHeapFull: true) is not null);
+    }
+
+    [Fact]
     public void A_call_that_would_change_a_kept_total_is_invalid() =>
         Assert.Equal((TransferOutcome.Invalid, 0L), (Run(new Adding(1) { KeepsTotal = true }), _book.Balance(0)));
 

@@ -60,7 +60,14 @@ public sealed record ProcessBudget
     /// <summary>A few streams fit into the heap of a process without load.</summary>
     private const long CallBytesMin = 2_000_000;
 
-    /// <summary>The calls of clients may borrow one part in this many of the room of <see cref="OpenTransactions"/>.</summary>
+    /// <summary>The connections of a few hundred clients fit into the heap of a process without load.</summary>
+    private const long ConnectionBytes = 8_000_000;
+
+    /// <summary>A node gets this much for connections however many nodes share its process. The largest record fits twice.</summary>
+    private const long ConnectionBytesMin = 4_000_000;
+
+    /// <summary>The calls of clients may borrow one part in this many of the room of <see cref="OpenTransactions"/>, and their connections
+    /// another.</summary>
     public const int RoomPerCalls = 3;
 
     /// <summary>How long a node keeps a status after its transaction has settled, even beyond <see cref="RememberedSubmissions"/>. Such
@@ -108,6 +115,13 @@ public sealed record ProcessBudget
     /// <summary>The most that the gRPC streams of an admitting node hold, with their buffers and waiting results. While they do, it
     /// has fewer <see cref="OpenTransactions"/>.</summary>
     public required ByteCount Calls { get; init; }
+
+    /// <summary>What each node sets aside for the HTTP and gRPC connections of clients, with their requests and replies.</summary>
+    public required ByteCount Connections { get; init; }
+
+    /// <summary>What those connections may hold beyond that. An admitting node then has fewer <see cref="OpenTransactions"/>. Another node
+    /// lends only what its log can never fill.</summary>
+    public required ByteCount LentToConnections { get; init; }
 
     /// <summary>Entries that a validator keeps behind its checkpoint: at most <c>consensus.retainedEntries</c>.</summary>
     public required int RetainedEntries { get; init; }
@@ -203,7 +217,10 @@ public sealed record ProcessBudget
         int outcomes = keepers == 0 ? 0 : OutcomeMemory.CountWithin(experiment, (double)(heap - heapLeast) / keepers);
         long outcomeBytes = (long)keepers * outcomes * OutcomeMemory.IndexedBytes;
         double share = 0.7 * Math.Max(0, heap - heapLeast - outcomeBytes) / Math.Max(1, validators + origins);
-        double originShare = share + (containers.Sum(c => UnusedByLog(experiment, c, share)) / Math.Max(1, origins));
+        double unusedByLogs = containers.Sum(c => UnusedByLog(experiment, c, share));
+        double originShare = share + (unusedByLogs / Math.Max(1, origins));
+        double lentToCalls = 0.75 * originShare / RoomPerCalls;
+        double unusedByNode = (validators > 0 ? unusedByLogs : share) / nodes.Count;
         long size = experiment.TransactionBytes;
         long submissionsMin = Math.Clamp(SubmissionsMinBytes / size, 1, SubmissionsMin);
         int logEntries = (int)Math.Clamp(share / LogEntryBytes, LogEntriesMin, int.MaxValue);
@@ -220,7 +237,9 @@ public sealed record ProcessBudget
             OpenTransactions = Math.Max(submissionsMin, OpenWithin(0.75 * originShare, size, OwnWindowBytes(experiment, containers))),
             RememberedSubmissions = (int)Math.Clamp(0.25 * share / (size + SubmissionBytes), submissionsMin, RememberedMax),
             KeptOutcomes = outcomes,
-            Calls = new ByteCount(Math.Max(CallBytesMin, (long)(0.75 * originShare / RoomPerCalls))),
+            Calls = new ByteCount(Math.Max(CallBytesMin, (long)lentToCalls)),
+            Connections = new ByteCount(Math.Max(ConnectionBytesMin, ConnectionBytes / nodes.Count)),
+            LentToConnections = new ByteCount((long)(origins > 0 ? lentToCalls : Math.Min(lentToCalls, unusedByNode))),
             // A log is compacted in steps of a quarter, and only behind its checkpoint.
             RetainedEntries = (int)Math.Min(experiment.Consensus.RetainedEntries, logEntries / 1.5),
             LogEntries = logEntries,

@@ -1,4 +1,5 @@
 using Aurigraph.Applications;
+using Aurigraph.Applications.Records;
 using Aurigraph.Applications.Schedules;
 using Aurigraph.Node.Ports;
 using Aurigraph.Units;
@@ -12,6 +13,9 @@ public sealed class CallWatch : IChore
     /// <summary>A call is stuck if it is still running after this many further looks. Counting looks instead of seconds blames no call
     /// for a pause of the whole process.</summary>
     private const int LooksMax = 3;
+
+    /// <summary>A call may allocate a few copies of all the records that a batch can name, and still be an ordinary one.</summary>
+    private const long OrdinaryBytesMax = 2 * RecordLimits.BatchBytesMax;
 
     private readonly ScheduledApplication _application;
     private readonly IOperatorLog _log;
@@ -69,15 +73,24 @@ public sealed class CallWatch : IChore
         return _interval;
     }
 
-    /// <summary>Takes the failure that stops the node. Returns sentences on the calls that may have caused it; null if none can
-    /// have.</summary>
-    public string? Explain(Exception failure)
+    /// <summary>Takes the failure that stops the node. Returns sentences on the calls that may have caused it; null if none can have. Only
+    /// a call that has failed itself can be the cause. One that is still running is named at the next start, if it never returns.</summary>
+    /// <param name="failure">Why the node stops.</param>
+    /// <param name="isHeapFull">Whether the heap is nearly full although the failed calls have ended. A call that has allocated little
+    /// has then only found the memory gone.</param>
+    public string? Explain(Exception failure, bool isHeapFull = false)
     {
         if (!MachineFailures.Include(failure))
             return null;
         List<string> reports = [];
-        foreach ((int lane, RunningCall call) in _slots.Select(slot => slot.Call).Index().Where(running => running.Item != default))
+        foreach ((int lane, Slot slot) in _slots.Index().Where(one => one.Item.AllocatedUntilFailure is not null))
         {
+            RunningCall call = slot.Call;
+            if (isHeapFull && slot.AllocatedUntilFailure <= OrdinaryBytesMax)
+            {
+                End(lane);
+                continue;
+            }
             _marks?.Mark(lane, call with { HasStoppedNode = true });
             reports.Add($"The node was executing {Describe(call)}. If that call stops every validator, {RemedyFor(call)}.");
         }
@@ -99,8 +112,13 @@ public sealed class CallWatch : IChore
             if (earlier.Place == call.Place)
                 call = call with { HasStoppedNode = true };
         }
+        _slots[lane].AllocatedBefore = GC.GetAllocatedBytesForCurrentThread();
         Mark(lane, call);
     }
+
+    /// <summary>The call of a lane has thrown what stops the node. It stays marked. Only for the thread of that lane.</summary>
+    internal void Fail(int lane) =>
+        _slots[lane].AllocatedUntilFailure = GC.GetAllocatedBytesForCurrentThread() - _slots[lane].AllocatedBefore;
 
     /// <summary>The application has returned to a lane.</summary>
     internal void End(int lane) => Mark(lane, default);
@@ -128,6 +146,12 @@ public sealed class CallWatch : IChore
         /// <summary>Written by the lane and read without a lock. A torn value is not seen twice, so it is never reported as
         /// stuck.</summary>
         public RunningCall Call { get; set; }
+
+        /// <summary>The bytes that the thread of the lane had allocated when the call began.</summary>
+        public long AllocatedBefore { get; set; }
+
+        /// <summary>The bytes that the call has allocated, if it has failed; null otherwise.</summary>
+        public long? AllocatedUntilFailure { get; set; }
 
         /// <summary>The call at the last look.</summary>
         public RunningCall Seen { get; set; }

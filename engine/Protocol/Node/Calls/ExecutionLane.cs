@@ -139,15 +139,29 @@ public sealed class ExecutionLane(IApplication application, AccountSettings acco
         if (Versions.Skips(_place) || transaction.Kind >= _last.Kinds)
             return TransferOutcome.Invalid;
         Int128? total = code.KeepsTotal ? _values.Total : null;
-        Watch?.Begin(Number, new RunningCall(_place, transaction.Kind));
-        TransferOutcome outcome = OutcomeOf(code, transaction);
-        Watch?.End(Number); // Not after an exception: the watch then names the call that has stopped the node.
+        TransferOutcome outcome = WatchedOutcomeOf(code, transaction);
         // A wrong total would stop every node at its next checkpoint.
         if (outcome == TransferOutcome.Applied && total is { } kept && kept != _values.Total)
             outcome = TransferOutcome.Invalid;
         if (outcome == TransferOutcome.Invalid)
             Watch?.Failures.Add(new RunningCall(_place, transaction.Kind), _values.Failure);
         return outcome;
+    }
+
+    private TransferOutcome WatchedOutcomeOf(IApplication code, in Transaction transaction)
+    {
+        Watch?.Begin(Number, new RunningCall(_place, transaction.Kind));
+        try
+        {
+            TransferOutcome outcome = OutcomeOf(code, transaction);
+            Watch?.End(Number);
+            return outcome;
+        }
+        catch
+        {
+            Watch?.Fail(Number);
+            throw;
+        }
     }
 
     private TransferOutcome OutcomeOf(IApplication code, in Transaction transaction) =>

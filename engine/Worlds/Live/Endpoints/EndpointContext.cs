@@ -1,6 +1,7 @@
 using Aurigraph.Live.Endpoints.Connections;
 using Aurigraph.Live.Endpoints.Metrics;
 using Aurigraph.Live.Endpoints.Network;
+using Aurigraph.Live.Endpoints.Records;
 using Aurigraph.Live.Endpoints.Telemetry;
 using Aurigraph.Live.Endpoints.Transactions;
 using Aurigraph.Live.Network;
@@ -24,10 +25,11 @@ internal sealed class EndpointContext : IDisposable
         Rates = new RecentRates(settings.Clock, SampleInterval);
         Peers = new PeerSurvey(this);
         Traces = new SubmissionTraces(view.Id);
-        Gate = new ConnectionGate(settings.ConcurrentConnectionsMax, DescriptorReserve.OfProcess, Refusals);
+        Gate = new ConnectionGate(settings, view.Connections, DescriptorReserve.OfProcess, Refusals);
+        Records = new RecordReader(this);
         Intake = new TransactionIntake(this);
         Closing = _closing.Token;
-        _sampling = settings.Clock.CreateTimer(_ => Sample(), null, TimeSpan.Zero, SampleInterval);
+        _sampling = settings.Clock.CreateTimer(_ => OnTick(), null, TimeSpan.Zero, SampleInterval);
     }
 
     public INodeView View { get; }
@@ -46,8 +48,8 @@ internal sealed class EndpointContext : IDisposable
     /// <summary>Limits the connections of all ports together.</summary>
     public ConnectionGate Gate { get; }
 
-    /// <summary>Limits the replies with records on all ports together.</summary>
-    public RecordReplies RecordReplies { get; } = new();
+    /// <summary>Reads records for all ports.</summary>
+    public RecordReader Records { get; }
 
     /// <summary>Submits transactions and finds their status.</summary>
     public TransactionIntake Intake { get; }
@@ -93,13 +95,15 @@ internal sealed class EndpointContext : IDisposable
         _closing.Dispose();
         _sampling.Dispose();
         Peers.Dispose();
+        Records.Dispose();
         Traces.Dispose();
     }
 
-    private void Sample()
+    private void OnTick()
     {
         try
         {
+            Gate.CloseSilent();
             Rates.Sample(View.Read().TransactionsApplied, ProcessReading.Now().CpuSeconds);
         }
         catch (Exception e)

@@ -54,7 +54,7 @@ public sealed record EndpointSettings
     /// <summary>Time limit for the headers of a request to arrive.</summary>
     public TimeSpan HeaderTimeout { get; init; } = TimeSpan.FromSeconds(5);
 
-    /// <summary>Time after which a connection without requests is closed.</summary>
+    /// <summary>Time after which a connection is closed that has no requests, or whose client takes nothing of a reply.</summary>
     public TimeSpan KeepAliveTimeout { get; init; } = TimeSpan.FromSeconds(60);
 
     /// <summary>With ordered nonces, a stream of batches ends after a random time between half of this and all of it; null for

@@ -3,6 +3,7 @@ using Aurigraph.Live.Endpoints.Contracts;
 using Aurigraph.Live.Endpoints.Health;
 using Aurigraph.Live.Endpoints.Metrics;
 using Aurigraph.Live.Endpoints.Network;
+using Aurigraph.Live.Endpoints.Records;
 using Aurigraph.Live.Endpoints.Replies;
 using Aurigraph.Live.Endpoints.Serving;
 using Aurigraph.Live.Endpoints.Telemetry;

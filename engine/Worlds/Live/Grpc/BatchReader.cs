@@ -15,18 +15,25 @@ internal static class BatchReader
     /// <summary>Three groups of seven bits state up to 2 MB, which is more than any message may have.</summary>
     private const int LengthBytesMax = 3;
 
-    /// <summary>Gives the same result as the generated parser. The caller must return the transactions to the pool.</summary>
+    private static readonly MessageParser<Batch> Parser = Batch.Parser.WithDiscardUnknownFields(true);
+
+    /// <summary>Gives the same result as the generated parser, without unknown fields. The caller must return the transactions to the
+    /// pool.</summary>
     /// <exception cref="InvalidProtocolBufferException">The message is not a batch.</exception>
     public static Batch Read(ReadOnlySequence<byte> message, BodyPool pool)
     {
         // Every usual library writes the fields in the order of their numbers. The generated parser reads all other messages.
         var reader = new SequenceReader<byte>(message);
         if (!reader.IsNext(TransactionsTag, advancePast: true) || ReadLength(ref reader) is not { } length || length > reader.Remaining)
-            return Batch.Parser.ParseFrom(message);
+            return Parser.ParseFrom(message);
+        ReadOnlySequence<byte> rest = reader.UnreadSequence.Slice(length);
+        Batch batch = Parser.ParseFrom(rest);
+        bool hasOnlyDueTimes = batch.Transactions.IsEmpty && batch.CalculateSize() == rest.Length;
+        if (!hasOnlyDueTimes)
+            return Parser.ParseFrom(message);
         Memory<byte> transactions = pool.Lend(length);
         reader.UnreadSequence.Slice(0, length).CopyTo(transactions.Span);
-        var batch = new Batch { Transactions = UnsafeByteOperations.UnsafeWrap(transactions) };
-        batch.MergeFrom(reader.UnreadSequence.Slice(length));
+        batch.Transactions = UnsafeByteOperations.UnsafeWrap(transactions);
         return batch;
     }
 

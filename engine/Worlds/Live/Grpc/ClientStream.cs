@@ -1,4 +1,5 @@
 using Aurigraph.Live.Endpoints;
+using Aurigraph.Live.Endpoints.Connections;
 using Aurigraph.Live.Endpoints.Replies;
 using Aurigraph.Live.Endpoints.Transactions;
 using Aurigraph.Live.Network;
@@ -16,7 +17,7 @@ internal sealed class ClientStream<T> : IDisposable
     private readonly EndpointContext _node;
     private readonly IAsyncStreamReader<T> _requests;
     private readonly StreamMemory _memory;
-    private readonly HttpContext _http;
+    private readonly GatedConnection _connection;
     private readonly CancellationTokenSource _silence;
     private readonly CancellationTokenSource _ends;
     private StreamAge? _age;
@@ -24,11 +25,11 @@ internal sealed class ClientStream<T> : IDisposable
 
     public ClientStream(EndpointContext node, IAsyncStreamReader<T> requests, StreamMemory memory, ServerCallContext call)
     {
-        (_node, _requests, _memory, _http) = (node, requests, memory, call.GetHttpContext());
+        (_node, _requests, _memory, _connection) = (node, requests, memory, GatedConnection.Of(call.GetHttpContext()));
         _silence = new CancellationTokenSource(Timeout.InfiniteTimeSpan, node.Settings.Clock);
         _ends = CancellationTokenSource.CreateLinkedTokenSource(_silence.Token, call.CancellationToken, node.Closing);
         // The client of any other stream must ask this node what became of its transactions, so it has to stay.
-        _age = requests is IAsyncStreamReader<V11.Batch> ? StreamAge.Begin(node, _http) : null;
+        _age = requests is IAsyncStreamReader<V11.Batch> ? StreamAge.Begin(node, call.GetHttpContext()) : null;
     }
 
     /// <summary>Cancelled when reading ends early. Results must not be written with it: the library would reset the stream, and the client
@@ -57,7 +58,7 @@ internal sealed class ClientStream<T> : IDisposable
             if (hasNext)
                 _memory.BeginWork();
             _silence.CancelAfter(Timeout.InfiniteTimeSpan);
-            _node.Gate.NoteActivity(_http);
+            _connection.NoteActivity();
             // The load driver sends nothing again and stays with its node, so its stream may last for ever.
             if (hasNext && _requests.Current is V11.Batch { Due.IsEmpty: false })
                 _age = null;

@@ -1,6 +1,7 @@
 using System.Diagnostics;
 using System.Runtime.CompilerServices;
 using Aurigraph.Live.Endpoints;
+using Aurigraph.Live.Endpoints.Connections;
 using Aurigraph.Live.Network;
 using Google.Protobuf;
 using Grpc.AspNetCore.Server;
@@ -73,10 +74,13 @@ internal sealed class GrpcCalls : IDisposable
 
     private async Task InvokeAsync(HttpContext http)
     {
+        FairShare.Part own = GatedConnection.Of(http).Calls;
+        own.Add(1);
         try
         {
             // A connection of HTTP/1.1 has one request at a time, so this is the limit of the HTTP port.
-            if (Interlocked.Increment(ref _calls) > _node.Settings.ConcurrentConnectionsMax)
+            int callsMax = _node.Settings.ConcurrentConnectionsMax;
+            if (Interlocked.Increment(ref _calls) > callsMax && !own.IsWithin(callsMax))
             {
                 RefuseAsTooMany(http.Response);
                 return;
@@ -98,6 +102,7 @@ internal sealed class GrpcCalls : IDisposable
         }
         finally
         {
+            own.Add(-1);
             if (Interlocked.Decrement(ref _calls) == 0 && _node.Closing.IsCancellationRequested)
                 _ended.TrySetResult();
         }

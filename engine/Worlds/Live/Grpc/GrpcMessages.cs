@@ -21,6 +21,9 @@ internal static class GrpcMessages
     /// <summary>The header in which a stream of batches says whether nonces are <c>ordered</c> or <c>any</c>.</summary>
     public const string NoncesHeader = "aurigraph-nonces";
 
+    /// <summary>A message begins with a flag and its length.</summary>
+    public const int PrefixBytes = 1 + sizeof(uint);
+
     private const string FieldTrailer = "aurigraph-field";
 
     /// <summary>Returns all bytes of the transaction in a request.</summary>

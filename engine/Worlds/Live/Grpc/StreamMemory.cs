@@ -2,7 +2,6 @@ using System.Buffers;
 using System.Buffers.Binary;
 using System.IO.Pipelines;
 using Aurigraph.Live.Endpoints;
-using Aurigraph.Worlds.Intake;
 
 namespace Aurigraph.Live.Grpc;
 
@@ -18,12 +17,9 @@ internal sealed class StreamMemory : IAsyncDisposable
     /// <summary>Requests within this many bytes always fit, so that busy streams cannot end a nearly idle one.</summary>
     private const int SmallBytes = 2_000;
 
-    /// <summary>A message of gRPC begins with a flag and its length.</summary>
-    private const int PrefixBytes = 1 + sizeof(uint);
-
     private static readonly TimeSpan Recount = TimeSpan.FromMilliseconds(20);
 
-    private readonly CallMemory _memory;
+    private readonly StreamClaim _claim;
     private readonly PipeReader _body;
     private readonly int _messageBytesMax;
     private readonly ITimer _timer;
@@ -32,39 +28,42 @@ internal sealed class StreamMemory : IAsyncDisposable
     // A pipe has one reader at a time. The timer may use it and the fields below only under this lock, while the stream is busy.
     private readonly Lock _gate = new();
     private bool _isBusy;
-    private long _charged = IdleBytes;
     private long _requestBytes;
     private Task? _discarding;
 
-    private StreamMemory(CallMemory memory, PipeReader body, EndpointSettings settings)
+    private StreamMemory(StreamClaim claim, PipeReader body, EndpointSettings settings)
     {
-        (_memory, _body, _messageBytesMax) = (memory, body, settings.BodyBytesMax);
+        (_claim, _body, _messageBytesMax) = (claim, body, settings.BodyBytesMax);
         _timer = settings.Clock.CreateTimer(_ => CountArrivals(), null, Timeout.InfiniteTimeSpan, Timeout.InfiniteTimeSpan);
     }
 
     /// <summary>Charges a new stream with the body of its request; null if not even an idle one fits.</summary>
-    public static StreamMemory? TryOpen(CallMemory memory, PipeReader body, EndpointSettings settings) =>
-        memory.TryOpenStream(IdleBytes) ? new StreamMemory(memory, body, settings) : null;
+    public static StreamMemory? TryOpen(StreamClaim claim, PipeReader body, EndpointSettings settings) =>
+        claim.TryResize(IdleBytes, parsed: 0) ? new StreamMemory(claim, body, settings) : null;
 
-    /// <summary>Releases the last request, waits for the start of the next one or the end of the body, and charges what comes.</summary>
+    /// <summary>Releases the last request, waits for the next one or the end of the body, and charges what has come.</summary>
     /// <returns>Whether it fits. If not, the caller must never read the body again.</returns>
     public async ValueTask<bool> TryAdmitNextAsync(CancellationToken cancellation)
     {
         EndWork();
         if (_discarding is not null)
             return false;
-        // A stream whose next request is already here keeps its memory, so that no other stream takes it meanwhile.
-        if (!_body.TryRead(out ReadResult read))
+        // A stream whose next request is already here keeps its memory, so that no other stream takes it meanwhile. A request that is
+        // still arriving counts only for its connection, so that merely announcing one takes nothing from other streams.
+        bool hasRead = _body.TryRead(out ReadResult read);
+        while (!hasRead || !IsWhole(read))
         {
-            TryCharge(0);
-            read = await _body.ReadAsync(cancellation).ConfigureAwait(false);
+            if (hasRead)
+                _body.AdvanceTo(read.Buffer.Start, read.Buffer.End);
+            TryCharge(parsed: 0, buffered: 0);
+            (read, hasRead) = (await _body.ReadAsync(cancellation).ConfigureAwait(false), true);
         }
-        long message = AnnouncedBytes(read.Buffer);
-        long buffered = Math.Max(message, read.Buffer.Length);
+        long message = Math.Min(AnnouncedBytes(read.Buffer), read.Buffer.Length);
+        long buffered = read.Buffer.Length;
         _body.AdvanceTo(read.Buffer.Start);
         // Parsing copies the message. The due times and places of its transactions take less than half as much again.
         long parsed = message + (message / 2);
-        bool fits = TryCharge(parsed + buffered);
+        bool fits = TryCharge(parsed, buffered);
         _requestBytes = fits ? parsed : 0;
         if (!fits)
             Discard();
@@ -85,12 +84,22 @@ internal sealed class StreamMemory : IAsyncDisposable
     public async ValueTask DisposeAsync()
     {
         EndWork();
-        _memory.TryResizeStream(-_charged);
+        _claim.TryResize(0, parsed: 0);
         await _timer.DisposeAsync().ConfigureAwait(false);
         await _disposed.CancelAsync().ConfigureAwait(false);
         // Discarding ends with that cancellation, or because the client has gone.
         await (_discarding ?? Task.CompletedTask).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         _disposed.Dispose();
+    }
+
+    /// <summary>The size of the next message; 0 while its prefix is incomplete.</summary>
+    private static long AnnouncedBytes(ReadOnlySequence<byte> arrived)
+    {
+        if (arrived.Length < GrpcMessages.PrefixBytes)
+            return 0;
+        Span<byte> prefix = stackalloc byte[GrpcMessages.PrefixBytes];
+        arrived.Slice(0, GrpcMessages.PrefixBytes).CopyTo(prefix);
+        return BinaryPrimitives.ReadUInt32BigEndian(prefix[1..]);
     }
 
     private void EndWork()
@@ -102,14 +111,11 @@ internal sealed class StreamMemory : IAsyncDisposable
         }
     }
 
-    /// <summary>The size of the next message, or the largest size if its prefix is incomplete. gRPC refuses larger ones unread.</summary>
-    private long AnnouncedBytes(ReadOnlySequence<byte> arrived)
+    /// <summary>Whether gRPC can read the next message, or refuse it, without waiting. It refuses a large one unread.</summary>
+    private bool IsWhole(ReadResult read)
     {
-        if (arrived.Length < PrefixBytes)
-            return arrived.IsEmpty ? 0 : _messageBytesMax;
-        Span<byte> prefix = stackalloc byte[PrefixBytes];
-        arrived.Slice(0, PrefixBytes).CopyTo(prefix);
-        return Math.Min(BinaryPrimitives.ReadUInt32BigEndian(prefix[1..]), _messageBytesMax);
+        long message = AnnouncedBytes(read.Buffer);
+        return read.IsCompleted || read.IsCanceled || message > _messageBytesMax || read.Buffer.Length >= GrpcMessages.PrefixBytes + message;
     }
 
     private void CountArrivals()
@@ -118,7 +124,7 @@ internal sealed class StreamMemory : IAsyncDisposable
         {
             if (!_isBusy || _discarding is not null)
                 return;
-            if (TryCharge(_requestBytes + BufferedBytes()))
+            if (TryCharge(_requestBytes, BufferedBytes()))
                 _timer.Change(Recount, Timeout.InfiniteTimeSpan);
             else
                 Discard();
@@ -142,18 +148,11 @@ internal sealed class StreamMemory : IAsyncDisposable
         }
     }
 
-    private bool TryCharge(long requestBytes)
-    {
-        long wanted = IdleBytes + Math.Max(0, requestBytes - SmallBytes);
-        if (wanted != _charged && !_memory.TryResizeStream(wanted - _charged))
-            return false;
-        _charged = wanted;
-        return true;
-    }
+    private bool TryCharge(long parsed, long buffered) => _claim.TryResize(IdleBytes + Math.Max(0, parsed + buffered - SmallBytes), parsed);
 
     private void Discard()
     {
-        TryCharge(_requestBytes);
+        TryCharge(_requestBytes, buffered: 0);
         _discarding = Task.Run(() => _body.CopyToAsync(Stream.Null, _disposed.Token), _disposed.Token);
     }
 }

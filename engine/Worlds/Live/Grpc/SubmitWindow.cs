@@ -77,7 +77,7 @@ internal sealed class SubmitWindow(
         {
             await before.ConfigureAwait(false);
             SubmitResult result = await deciding.ConfigureAwait(false);
-            await results.WriteAsync(result, CancellationToken.None).ConfigureAwait(false);
+            await results.WriteAsync(result).ConfigureAwait(false);
             return result.Admitted?.Id;
         }
         catch

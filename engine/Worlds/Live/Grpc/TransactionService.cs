@@ -1,9 +1,9 @@
 using Aurigraph.Live.Endpoints;
+using Aurigraph.Live.Endpoints.Connections;
 using Aurigraph.Live.Endpoints.Replies;
 using Aurigraph.Live.Endpoints.Transactions;
 using Aurigraph.Live.Network;
 using Aurigraph.Node.Ports;
-using Aurigraph.Node.Records;
 using Aurigraph.V11;
 using Aurigraph.Worlds.Intake;
 using Google.Protobuf;
@@ -43,14 +43,13 @@ internal sealed class TransactionService(EndpointContext node) : V11.Transaction
     public override Task<AccountsReply> GetAccounts(AccountsRequest request, ServerCallContext context) =>
         AnswerAsync(context, () => AccountsCall.AnswerAsync(node, request, context.CancellationToken));
 
-    /// <inheritdoc/>
-    public override Task<RecordReply> GetRecord(RecordRequest request, ServerCallContext context) => AnswerAsync(context, async () =>
+    /// <summary>Answers <c>GetRecord</c>, and writes the reply itself.</summary>
+    public Task SendRecordAsync(RecordRequest request, ServerCallContext context) => AnswerAsync(context, async () =>
     {
-        RecordReading reading = await RecordEndpoint.ReadAsync(node, request.Key, context.GetHttpContext()).ConfigureAwait(false);
-        RecordReply reply = new() { LastApplied = (ulong)reading.Applied.Value };
-        if (reading.Value is { } value)
-            reply.Value = ByteString.CopyFrom(value.Span);
-        return reply;
+        HttpContext http = context.GetHttpContext();
+        await node.Records.ReadAsync(request.Key, http, reading => LongReply.SendAsync(http, RecordCall.MessageOf(reading)))
+            .ConfigureAwait(false);
+        return true;
     });
 
     /// <summary>Reads a request only when the window has room. The flow control of HTTP/2 then stops the client. Reading does not wait
@@ -62,7 +61,7 @@ internal sealed class TransactionService(EndpointContext node) : V11.Transaction
             node.Intake.RequirePermission(context.GetHttpContext());
             await using StreamMemory room = RoomFor(context);
             using ClientStream<SubmitRequest> requests = new(node, requestStream, room, context);
-            await using SubmitWindow window = new(node, _memory, requests, responseStream);
+            await using SubmitWindow window = new(node, _memory, requests, Paced(responseStream, context));
             StreamRefusals order = new(node.View.Identity.OrdersNonces, node.Settings);
             while (await requests.ReadAsync().ConfigureAwait(false) is { } request)
             {
@@ -89,14 +88,22 @@ internal sealed class TransactionService(EndpointContext node) : V11.Transaction
             await context.WriteResponseHeadersAsync([new(GrpcMessages.NoncesHeader, node.View.Identity.NonceRule)]).ConfigureAwait(false);
             using ClientStream<Batch> batches = new(node, requestStream, room, context);
             using BatchAnswers answers = new(_memory);
-            await new BatchCall(node, batches, answers).RunAsync(responseStream, context.CancellationToken).ConfigureAwait(false);
+            await new BatchCall(node, batches, answers).RunAsync(Paced(responseStream, context), context.CancellationToken)
+                .ConfigureAwait(false);
             return true;
         });
 
     private static Task<SubmitResult> Refused(Refusal refusal) => Task.FromResult(new SubmitResult { Refused = GrpcMessages.Of(refusal) });
 
-    private StreamMemory RoomFor(ServerCallContext stream) =>
-        StreamMemory.TryOpen(_memory, stream.GetHttpContext().Request.BodyReader, node.Settings) ?? throw NoMemory();
+    private StreamMemory RoomFor(ServerCallContext stream)
+    {
+        HttpContext http = stream.GetHttpContext();
+        return StreamMemory.TryOpen(new StreamClaim(_memory, GatedConnection.Of(http)), http.Request.BodyReader, node.Settings)
+            ?? throw NoMemory();
+    }
+
+    private PacedResults<T> Paced<T>(IServerStreamWriter<T> results, ServerCallContext stream)
+        where T : IMessage => new(results, GatedConnection.Of(stream.GetHttpContext()), _memory);
 
     private RequestRefusedException NoMemory()
     {

@@ -30,6 +30,11 @@ public static class ProcessMemory
     public static long Counted =>
         (File.Exists("/proc/self/cgroup") ? CountedIn(Groups, File.ReadAllLines("/proc/self/cgroup")) : null) ?? Held;
 
+    /// <summary>Whether objects in use fill more than half of the managed heap's limit. The collector needs much of the rest. This runs a
+    /// full collection.</summary>
+    internal static bool IsHeapNearlyFull() =>
+        GC.GetTotalMemory(forceFullCollection: true) > GC.GetGCMemoryInfo().TotalAvailableMemoryBytes / 2;
+
     /// <summary>Limits the managed heap. The garbage collector then compacts it before it grows beyond the limit.</summary>
     /// <exception cref="InvalidOperationException">The heap is larger already.</exception>
     public static void LimitHeap(ByteCount limit)

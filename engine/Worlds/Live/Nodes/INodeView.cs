@@ -36,6 +36,9 @@ public interface INodeView
     /// <summary>Takes whole batches, of which no status is kept; null if the node admits no transactions.</summary>
     NodeEntrance? Entrance => null;
 
+    /// <summary>Counts the memory of the endpoints' connections. The endpoints ask for it once.</summary>
+    ConnectionMemory Connections => ConnectionMemory.Unlimited();
+
     /// <summary>Reads accounts; null if the node keeps none.</summary>
     AccountQueries? Accounts => null;
 

@@ -125,7 +125,8 @@ internal sealed partial class LiveNode : IAsyncDisposable
         if (Interlocked.Exchange(ref _isBroken, 1) != 0 || _hasCrashed)
             return;
         Exception reason = cause is OutOfMemoryException ? OutOfHeap() : cause;
-        _log.Fail($"the node stopped: {reason.Message.TrimEnd()} {_calls?.Explain(cause)}".TrimEnd());
+        string? calls = _calls?.Explain(cause, isHeapFull: cause is OutOfMemoryException && ProcessMemory.IsHeapNearlyFull());
+        _log.Fail($"the node stopped: {reason.Message.TrimEnd()} {calls}".TrimEnd());
         _options.Broken(Id, reason);
     }
 
@@ -225,10 +226,12 @@ internal sealed partial class LiveNode : IAsyncDisposable
         WatchHistory(history, meter);
         _calls = peers.Calls;
         _ = peers.Position.Following.ContinueWith(_ => _shared.Membership.OnFollowing(), TaskScheduler.Default);
+        var connections = ConnectionMemory.Of(_shared.Budget);
         NodeEntrance? entrance = !settings.IsOrigin ? null
             : new NodeEntrance(Id, gate, entry.Submit, () => history.Obstacle is null, MonotonicClock.Instance)
             {
                 Calls = CallMemory.Of(_shared.Budget),
+                Connections = connections,
                 Bodies = entry.Bodies,
                 IsCutOff = () => peers.Readiness.Judge().IsCutOff,
             };
@@ -266,6 +269,7 @@ internal sealed partial class LiveNode : IAsyncDisposable
             Archive = feed,
             Members = peers.Voters,
             Entrance = entrance,
+            Connections = connections,
             Accounts = Executes(settings) ? queries : null,
         };
         await OpenEndpointsAsync(view, addresses, credentials, watch).ConfigureAwait(false);

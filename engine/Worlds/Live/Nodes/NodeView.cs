@@ -33,6 +33,9 @@ internal sealed class NodeView(NodeIdentity identity, NodeCounters counters, Nod
     public NodeEntrance? Entrance { get; init; }
 
     /// <inheritdoc/>
+    public required ConnectionMemory Connections { get; init; }
+
+    /// <inheritdoc/>
     public AccountQueries? Accounts { get; init; }
 
     /// <inheritdoc/>

@@ -28,6 +28,9 @@ public sealed class CallMemory(long limit, long transactions)
     /// <summary>The part of <see cref="_held"/> that streams hold for themselves and for their requests.</summary>
     private long _ofRequests;
 
+    /// <summary>The bytes that streams may hold together.</summary>
+    public long Limit => limit;
+
     /// <summary>Whether waiting results have taken more than there is. Streams must then hold back.</summary>
     public bool IsOverdrawn => Interlocked.Read(ref _held) > limit;
 

@@ -19,6 +19,9 @@ public sealed class NodeEntrance(NodeId node, AdmissionGate gate, Action<Transac
     /// <summary>The memory of the calls that bring transactions.</summary>
     public CallMemory Calls { get; init; } = CallMemory.Unlimited();
 
+    /// <summary>The memory of the node's connections to clients.</summary>
+    public ConnectionMemory Connections { get; init; } = ConnectionMemory.Unlimited();
+
     /// <summary>Lends the memory for batches of transactions; null if the node has no pool.</summary>
     internal BodyPool? Bodies { get; init; }
 
@@ -37,7 +40,8 @@ public sealed class NodeEntrance(NodeId node, AdmissionGate gate, Action<Transac
 
     /// <summary>Takes room for as many of some transactions as fit, and rejects nothing. A node that does not serve has none.</summary>
     /// <returns>How many fit, from 0 to <paramref name="count"/>.</returns>
-    public int Reserve(int count) => isServing() ? gate.Reserve(count, Now, Calls.DisplacedTransactions) : 0;
+    public int Reserve(int count) =>
+        isServing() ? gate.Reserve(count, Now, Calls.DisplacedTransactions + Connections.DisplacedTransactions) : 0;
 
     /// <summary>Takes room for one transaction before it costs any work.</summary>
     /// <returns>Why it is rejected instead; null if it has room.</returns>

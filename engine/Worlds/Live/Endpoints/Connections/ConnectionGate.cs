@@ -1,83 +1,140 @@
 using System.Net.Sockets;
 using Aurigraph.Live.Network;
+using Aurigraph.Worlds.Intake;
 using Microsoft.AspNetCore.Connections;
 using Microsoft.AspNetCore.Connections.Features;
-using Microsoft.AspNetCore.Http;
 
 namespace Aurigraph.Live.Endpoints.Connections;
 
-/// <summary>Limits the number of open connections. When one more arrives, the one that has been silent for longest is closed, so that an
-/// orchestrator always gets through. Connections whose transaction is at the node are never closed; if there are no others, the new one
-/// is. Closed connections are counted.</summary>
-/// <param name="bound">Maximum number of connections.</param>
+/// <summary>Keeps the open connections within their limits, by closing some. A new connection is let in whenever another can go, so that an
+/// orchestrator always gets through. Closed connections are counted. Thread-safe.</summary>
+/// <param name="settings">Has the maximum number of connections, and the clock.</param>
+/// <param name="memory">The memory of all connections.</param>
 /// <param name="descriptors">File descriptors that connections must leave free.</param>
 /// <param name="refusals">Counts closed connections.</param>
-internal sealed class ConnectionGate(int bound, DescriptorReserve descriptors, EndpointRefusals refusals)
+internal sealed class ConnectionGate(
+    EndpointSettings settings, ConnectionMemory memory, DescriptorReserve descriptors, EndpointRefusals refusals)
 {
+    /// <summary>A search for slow readers visits all connections, and many requests may ask for one at once.</summary>
+    private static readonly TimeSpan SearchPause = TimeSpan.FromMilliseconds(20);
+
+    /// <summary>The server closes an idle connection itself, and more gently. It may need this much longer than the time limit.</summary>
+    private static readonly TimeSpan ServerDelay = TimeSpan.FromSeconds(3);
+
     private readonly Lock _gate = new();
+    private readonly HashSet<GatedConnection> _open = [];
 
-    /// <summary>Open connections, from the longest silent one to the latest active one.</summary>
-    private readonly LinkedList<GatedConnection> _open = new();
+    /// <summary>The connections that were closed here and have not ended yet, with the bytes that they held. That memory is about to be
+    /// free, so it is no reason to close more.</summary>
+    private readonly Dictionary<GatedConnection, long> _leaving = [];
+    private long _leavingBytes;
+    private long? _searchedAt;
 
-    /// <summary>Connection middleware that enforces the limit.</summary>
-    public ConnectionDelegate Before(ConnectionDelegate next) => async connection =>
+    public ConnectionMemory Memory => memory;
+
+    public TimeProvider Clock => settings.Clock;
+
+    /// <summary>Shares the limit on gRPC calls among the connections.</summary>
+    public FairShare Calls { get; } = new();
+
+    /// <summary>Shares the memory of streams among the connections.</summary>
+    public FairShare Streams { get; } = new();
+
+    /// <summary>Connection middleware that enforces the limits.</summary>
+    public ConnectionDelegate Before(ConnectionDelegate next, ConnectionCosts costs) => async connection =>
     {
-        var entry = new LinkedListNode<GatedConnection>(new GatedConnection(connection));
-        if (!TryEnter(entry))
+        GatedConnection entry = new(connection, this, costs);
+        if (!TryEnter(entry, connection.Features.Get<IConnectionSocketFeature>()?.Socket))
             return; // The server then closes the connection.
-        connection.Features.Set(entry);
         try
         {
+            entry.Begin();
             await next(connection).ConfigureAwait(false);
         }
         finally
         {
-            lock (_gate)
-                entry.List?.Remove(entry);
+            entry.End();
+            Forget(entry);
         }
     };
 
-    /// <summary>Request middleware that notes activity.</summary>
-    public RequestDelegate Before(RequestDelegate next) => http =>
+    /// <summary>Counts bytes, or gives them back if the number is negative. While there are too many, the connections go whose memory is
+    /// of the least use.</summary>
+    public void Add(long bytes)
     {
-        NoteActivity(http);
-        return next(http);
-    };
-
-    /// <summary>Makes the connection of a request the latest active one.</summary>
-    public void NoteActivity(HttpContext http)
-    {
-        if (http.Features.Get<LinkedListNode<GatedConnection>>() is { } entry)
+        memory.Add(bytes);
+        if (bytes <= 0 || !IsOverfull())
+            return;
+        lock (_gate)
         {
-            lock (_gate)
-            {
-                if (entry.List is not null)
-                {
-                    _open.Remove(entry);
-                    _open.AddLast(entry);
-                }
-            }
+            while (IsOverfull() && _open.MaxBy(connection => connection.Waste) is { } wasteful)
+                Close(wasteful, RefusalKind.TooMany);
         }
     }
 
-    private bool TryEnter(LinkedListNode<GatedConnection> entry)
+    /// <summary>Closes the connections whose clients do not keep their <see cref="ReplyPace"/>, because a request lacks memory.</summary>
+    /// <param name="asking">The connection of that request, which stays open; null to spare none.</param>
+    public void CloseSlowReaders(GatedConnection? asking)
     {
-        Socket? socket = entry.Value.Connection.Features.Get<IConnectionSocketFeature>()?.Socket;
-        bool isScarce = socket is not null && descriptors.IsUsedBy(socket);
-        GatedConnection? silent = null;
         lock (_gate)
         {
-            if (_open.Count >= bound || (isScarce && _open.Count > 0))
-            {
-                refusals.Add(RefusalKind.TooMany);
-                silent = _open.FirstOrDefault(c => !c.IsHeld);
-                if (silent is null)
-                    return false;
-                _open.Remove(silent);
-            }
-            _open.AddLast(entry);
+            if (_searchedAt is { } last && Clock.GetElapsedTime(last) < SearchPause)
+                return;
+            _searchedAt = Clock.GetTimestamp();
+            CloseAll(connection => connection != asking && connection.ReadsSlowly);
         }
-        silent?.Connection.Abort();
-        return true;
+    }
+
+    /// <summary>Closes the connections whose clients have been silent beyond the time limit. The server misses those that read the socket
+    /// but never let a reply of gRPC go on.</summary>
+    public void CloseSilent()
+    {
+        lock (_gate)
+            CloseAll(connection => connection.WaitsForClient && connection.Silence >= settings.KeepAliveTimeout + ServerDelay);
+    }
+
+    private void CloseAll(Func<GatedConnection, bool> isStalled)
+    {
+        foreach (GatedConnection stalled in _open.Where(isStalled).ToList())
+            Close(stalled, RefusalKind.Silence);
+    }
+
+    private bool IsOverfull() => memory.Excess > Interlocked.Read(ref _leavingBytes);
+
+    /// <summary>At the limit, the connection that has been silent for longest goes, unless its transaction is at the node.</summary>
+    private bool TryEnter(GatedConnection entry, Socket? socket)
+    {
+        bool isScarce = socket is not null && descriptors.IsUsedBy(socket);
+        lock (_gate)
+        {
+            if (_open.Count >= settings.ConcurrentConnectionsMax || (isScarce && _open.Count > 0))
+            {
+                if (_open.Where(connection => !connection.IsHeld).MinBy(connection => connection.ActiveAt) is not { } silent)
+                {
+                    refusals.Add(RefusalKind.TooMany);
+                    return false;
+                }
+                Close(silent, RefusalKind.TooMany);
+            }
+            return _open.Add(entry);
+        }
+    }
+
+    private void Close(GatedConnection connection, RefusalKind why)
+    {
+        _open.Remove(connection);
+        Interlocked.Add(ref _leavingBytes, _leaving[connection] = Math.Max(0, connection.Bytes));
+        refusals.Add(why);
+        connection.Close();
+    }
+
+    private void Forget(GatedConnection connection)
+    {
+        lock (_gate)
+        {
+            _open.Remove(connection);
+            if (_leaving.Remove(connection, out long bytes))
+                Interlocked.Add(ref _leavingBytes, -bytes);
+        }
     }
 }

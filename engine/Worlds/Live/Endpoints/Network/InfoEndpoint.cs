@@ -2,6 +2,7 @@ using System.Text.Json.Nodes;
 using Aurigraph.Applications.Mixes;
 using Aurigraph.Live.Endpoints.Replies;
 using Aurigraph.Live.Endpoints.Serving;
+using Aurigraph.Live.Endpoints.Transactions;
 using Aurigraph.Live.Nodes;
 using Aurigraph.Node.Transactions;
 using Aurigraph.Units;
@@ -12,6 +13,9 @@ namespace Aurigraph.Live.Endpoints.Network;
 /// <summary>Name, version and settings of the node.</summary>
 internal static class InfoEndpoint
 {
+    /// <summary>Protobuf puts a tag and a length before the bytes of a large call.</summary>
+    private const int GrpcFieldBytes = 4;
+
     public static void Map(RouteTable routes, EndpointContext context) =>
         routes.MapGet("/api/v11/info", http => JsonReply.SendAsync(http, StatusCodes.Status200OK, Of(context)));
 
@@ -60,6 +64,8 @@ internal static class InfoEndpoint
                 ["signature_bytes"] = identity.SignatureSize,
                 ["contract_bytes"] = ContractDeployment.Room(identity.TransactionSize),
                 ["call_bytes"] = identity.Calls.BytesMax,
+                ["call_bytes_http"] = Math.Min(identity.Calls.BytesMax, SubmissionBody.RawBytesMax(context.Settings.BodyBytesMax)),
+                ["call_bytes_grpc"] = Math.Min(identity.Calls.BytesMax, context.Settings.BodyBytesMax - GrpcFieldBytes),
                 ["record_bytes"] = identity.Calls.Records.ValueBytesMax,
                 ["keys_per_call"] = identity.Calls.Records.KeysMax,
                 ["application"] = identity.Calls.Application?.Name ?? Payments.OwnName,

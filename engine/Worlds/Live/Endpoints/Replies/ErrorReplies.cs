@@ -1,3 +1,5 @@
+using Aurigraph.Live.Endpoints.Connections;
+using Microsoft.AspNetCore.Connections;
 using Microsoft.AspNetCore.Http;
 
 namespace Aurigraph.Live.Endpoints.Replies;
@@ -5,6 +7,8 @@ namespace Aurigraph.Live.Endpoints.Replies;
 /// <summary>Answers every failed request with a JSON error. Clients never see the text of an exception.</summary>
 internal sealed class ErrorReplies(RequestDelegate next, EndpointContext context)
 {
+    private const string RetryAfterSeconds = "1";
+
     /// <summary>The reply after an internal failure.</summary>
     public static Refusal Failure { get; } = new(StatusCodes.Status500InternalServerError, "the node failed to process the request",
         "report it with the time of the request; the cause is in the node's log");
@@ -30,6 +34,10 @@ internal sealed class ErrorReplies(RequestDelegate next, EndpointContext context
         {
             return; // The client has gone.
         }
+        catch (Exception e) when (e is ConnectionResetException or ConnectionAbortedException || GatedConnection.Of(http).IsClosed)
+        {
+            return; // The connection has ended, and the server has not marked the request yet.
+        }
         catch (Exception e)
         {
             context.Report(e);
@@ -38,9 +46,13 @@ internal sealed class ErrorReplies(RequestDelegate next, EndpointContext context
         if (refusal is null)
             return;
         if (http.Response.HasStarted)
+        {
             http.Abort(); // The client then sees that the reply is incomplete.
-        else
-            await JsonReply.SendAsync(http, refusal.Status, refusal.ToJson()).ConfigureAwait(false);
+            return;
+        }
+        if (refusal.Status is StatusCodes.Status429TooManyRequests or StatusCodes.Status503ServiceUnavailable)
+            http.Response.Headers.RetryAfter = RetryAfterSeconds;
+        await JsonReply.SendAsync(http, refusal.Status, refusal.ToJson()).ConfigureAwait(false);
     }
 
     private static Refusal? OfStatus(HttpContext http) => http.Response switch

@@ -10,27 +10,37 @@ namespace Aurigraph.Live.Endpoints.Replies;
 /// <summary>Sends JSON replies.</summary>
 internal static class JsonReply
 {
-    private static readonly JsonWriterOptions Options = new() { Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping };
+    private static readonly JsonWriterOptions Options = new() { Encoder = Escaping };
     private static readonly ThreadLocal<ArrayBufferWriter<byte>> Buffers = new(() => new ArrayBufferWriter<byte>());
 
-    /// <summary>Sends a reply that must not be cached.</summary>
+    /// <summary>How the text in replies is escaped.</summary>
+    public static JavaScriptEncoder Escaping => JavaScriptEncoder.UnsafeRelaxedJsonEscaping;
+
+    /// <summary>Sends a short reply that must not be cached.</summary>
     public static Task SendAsync(HttpContext http, int status, JsonObject body) =>
         SendAsync(http, status, body, static (writer, value) => value.WriteTo(writer));
 
     /// <summary>The same without a tree of objects, for replies that are sent for each transaction.</summary>
-    public static async Task SendAsync<T>(HttpContext http, int status, T body, Action<Utf8JsonWriter, T> write)
+    public static Task SendAsync<T>(HttpContext http, int status, T body, Action<Utf8JsonWriter, T> write)
     {
         ArrayBufferWriter<byte> buffer = Buffers.Value!;
         buffer.ResetWrittenCount();
         using (Utf8JsonWriter writer = new(buffer, Options))
             write(writer, body);
-        http.Response.StatusCode = status;
-        http.Response.ContentType = "application/json; charset=utf-8";
-        http.Response.ContentLength = buffer.WrittenCount;
-        http.Response.Headers.CacheControl = "no-store";
+        SetHeaders(http.Response, status, buffer.WrittenCount);
 
-        // A copy, because the thread needs its buffer back at the first wait.
-        await http.Response.Body.WriteAsync(buffer.WrittenSpan.ToArray(), http.RequestAborted).ConfigureAwait(false);
+        // While the client does not read, only the server's buffers hold the reply, and those are counted.
+        http.Response.BodyWriter.Write(buffer.WrittenSpan);
+        return http.Response.BodyWriter.FlushAsync(http.RequestAborted).AsTask();
+    }
+
+    /// <summary>Sets the headers of a reply with a length in bytes.</summary>
+    public static void SetHeaders(HttpResponse response, int status, long length)
+    {
+        response.StatusCode = status;
+        response.ContentType = "application/json; charset=utf-8";
+        response.ContentLength = length;
+        response.Headers.CacheControl = "no-store";
     }
 
     /// <summary>Formats a time for replies: UTC with milliseconds.</summary>

@@ -1,4 +1,5 @@
 using Aurigraph.Live.Endpoints.Connections;
+using Aurigraph.Live.Network;
 using Microsoft.AspNetCore.Http;
 using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Logging.Abstractions;
@@ -11,6 +12,7 @@ internal sealed class BadRequestLog(EndpointRefusals refusals) : ILoggerFactory,
 {
     private const string Category = "Microsoft.AspNetCore.Server.Kestrel.BadRequests";
     private const string EventName = "ConnectionBadRequest";
+    private const string StallEventName = "ResponseMinimumDataRateNotSatisfied";
 
     /// <inheritdoc/>
     public ILogger CreateLogger(string categoryName) => categoryName == Category ? this : NullLogger.Instance;
@@ -21,6 +23,8 @@ internal sealed class BadRequestLog(EndpointRefusals refusals) : ILoggerFactory,
     {
         if (eventId.Name == EventName && exception is BadHttpRequestException refused)
             refusals.AddStatus(refused.StatusCode);
+        else if (eventId.Name == StallEventName)
+            refusals.Add(RefusalKind.Silence);
     }
 
     /// <inheritdoc/>

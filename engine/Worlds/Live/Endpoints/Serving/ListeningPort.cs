@@ -1,5 +1,7 @@
+using System.Buffers;
 using System.Net.Sockets;
 using Aurigraph.Experiment;
+using Aurigraph.Live.Endpoints.Connections;
 using Microsoft.AspNetCore.Connections;
 using Microsoft.AspNetCore.Hosting.Server.Features;
 using Microsoft.AspNetCore.Http;
@@ -14,6 +16,12 @@ namespace Aurigraph.Live.Endpoints.Serving;
 /// <summary>A port for clients, with the limits of the node's endpoints: HTTP/1.1, or HTTP/2 for gRPC.</summary>
 internal sealed class ListeningPort : IAsyncDisposable
 {
+    /// <summary>A client of HTTP/1.1 gains little by sending ahead, because its requests are answered one by one.</summary>
+    private const int HttpReadAheadBytes = 8 << 10;
+
+    /// <summary>The server checks its time limits once a second, and accepts no grace that is as short.</summary>
+    private static readonly TimeSpan StallMin = TimeSpan.FromSeconds(2);
+
     private readonly KestrelServer _server;
     private readonly TimeSpan _closeTimeout;
 
@@ -28,17 +36,15 @@ internal sealed class ListeningPort : IAsyncDisposable
     public static async Task<ListeningPort> OpenAsync(
         EndpointContext context, int port, bool isGrpc, RequestDelegate handler, CancellationToken cancellation)
     {
-        SocketTransportOptions sockets = isGrpc ? LargeBuffers.NewSocketOptions() : new();
-        // A request is served on the thread of the pool that reads it. Each further thread would cost a wake-up, and waiting
-        // without a buffer a second system call.
-        (sockets.UnsafePreferInlineScheduling, sockets.WaitForDataBeforeAllocatingBuffer) = (true, false);
+        CountedBuffers buffers = new(isGrpc ? new LargeBuffers() : MemoryPool<byte>.Shared, context.Gate.Add);
+        SocketTransportOptions sockets = PortSockets.OptionsFor(buffers, isGrpc ? WindowOf(context) : HttpReadAheadBytes);
         KestrelServer server = new(
             Options.Create(Bounded(context, port, isGrpc)),
             new SocketTransportFactory(Options.Create(sockets), NullLoggerFactory.Instance),
             new BadRequestLog(context.Refusals));
         try
         {
-            await server.StartAsync(new RequestPipeline(context.Gate.Before(handler)), cancellation).ConfigureAwait(false);
+            await server.StartAsync(new RequestPipeline(GatedConnection.Before(handler)), cancellation).ConfigureAwait(false);
             return new ListeningPort(server, context.Settings.CloseTimeout);
         }
         catch (Exception e)
@@ -70,21 +76,28 @@ internal sealed class ListeningPort : IAsyncDisposable
         server.Limits.MaxRequestHeaderCount = settings.HeadersMax;
         server.Limits.RequestHeadersTimeout = settings.HeaderTimeout;
         server.Limits.KeepAliveTimeout = settings.KeepAliveTimeout;
+        // At any real rate, a client could earn hours with a long reply. At this one, only the grace since its last read is left.
+        server.Limits.MinResponseDataRate =
+            new MinDataRate(bytesPerSecond: 1e12, settings.KeepAliveTimeout > StallMin ? settings.KeepAliveTimeout : StallMin);
         // The connection's window covers all its streams, so those that are held back do not stop the other calls. Half of it may have
         // been read and not yet given back.
-        int window = context.View.Entrance?.Calls.WindowBytes ?? ClientStreams.WindowBytes;
+        int window = WindowOf(context);
         server.Limits.Http2.MaxStreamsPerConnection = ClientStreams.CallsPerConnection;
         server.Limits.Http2.InitialStreamWindowSize = window;
         server.Limits.Http2.InitialConnectionWindowSize = 2 * ClientStreams.CallsPerConnection * window;
         server.Listen(settings.Address, port, listen =>
         {
             listen.Protocols = isGrpc ? HttpProtocols.Http2 : HttpProtocols.Http1;
-            listen.Use(context.Gate.Before);
+            listen.Use(PortSockets.Before);
+            listen.Use(next => context.Gate.Before(next, new ConnectionCosts(isGrpc, settings)));
             if (settings.Certificate is { } certificate)
                 listen.Use(new OptionalTls(certificate, isGrpc, context).Before);
+            listen.Use(NotedInput.Before);
         });
         return server;
     }
+
+    private static int WindowOf(EndpointContext context) => context.View.Entrance?.Calls.WindowBytes ?? ClientStreams.WindowBytes;
 
     private static (string Cause, string Remedy)? WhyUnavailable(Exception failure, string how) => failure switch
     {

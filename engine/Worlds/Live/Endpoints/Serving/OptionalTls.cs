@@ -1,10 +1,14 @@
+using System.Buffers;
 using System.IO.Pipelines;
 using System.Net.Security;
 using System.Security.Authentication;
 using System.Security.Cryptography.X509Certificates;
+using Aurigraph.Live.Endpoints.Connections;
 using Aurigraph.Live.Network;
 using Microsoft.AspNetCore.Connections;
+using Microsoft.AspNetCore.Connections.Features;
 using Microsoft.AspNetCore.Http;
+using Microsoft.AspNetCore.Http.Features;
 
 namespace Aurigraph.Live.Endpoints.Serving;
 
@@ -38,7 +42,10 @@ internal sealed class OptionalTls(X509Certificate2 certificate, bool isGrpc, End
             try
             {
                 if (await BeginsHandshakeAsync(plain.Input, patience.Token).ConfigureAwait(false))
+                {
+                    connection.Features.GetRequiredFeature<GatedConnection>().Add(ConnectionCosts.TlsBytes);
                     await tls.AuthenticateAsServerAsync(_options, patience.Token).ConfigureAwait(false);
+                }
             }
             catch (Exception failure) when (failure is AuthenticationException or IOException or OperationCanceledException)
             {
@@ -48,9 +55,10 @@ internal sealed class OptionalTls(X509Certificate2 certificate, bool isGrpc, End
         }
         if (tls.IsAuthenticated)
         {
+            MemoryPool<byte> buffers = connection.Features.GetRequiredFeature<IMemoryPoolFeature>().MemoryPool;
             Decrypted decrypted = new(
-                PipeReader.Create(tls, new StreamPipeReaderOptions(leaveOpen: true)),
-                PipeWriter.Create(tls, new StreamPipeWriterOptions(leaveOpen: true)));
+                PipeReader.Create(tls, new StreamPipeReaderOptions(buffers, leaveOpen: true)),
+                PipeWriter.Create(tls, new StreamPipeWriterOptions(buffers, leaveOpen: true)));
             connection.Features.Set(decrypted);
             connection.Transport = decrypted;
         }

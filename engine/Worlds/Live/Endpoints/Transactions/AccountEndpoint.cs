@@ -1,7 +1,9 @@
 using System.Globalization;
 using System.Text.Json.Nodes;
+using Aurigraph.Live.Endpoints.Connections;
 using Aurigraph.Live.Endpoints.Replies;
 using Aurigraph.Live.Endpoints.Serving;
+using Aurigraph.Live.Intake;
 using Aurigraph.Node.Ledger;
 using Microsoft.AspNetCore.Http;
 
@@ -10,13 +12,41 @@ namespace Aurigraph.Live.Endpoints.Transactions;
 /// <summary>Returns the balance and the last nonce of an account, unless this node is cut off or behind.</summary>
 internal sealed class AccountEndpoint(EndpointContext context)
 {
+    /// <summary>The number of an account in the query, and its reading; an estimate.</summary>
+    private const int AccountBytes = 48;
+
     public static void Map(RouteTable routes, EndpointContext context) =>
         routes.MapGet("/api/v11/accounts/{id}", new AccountEndpoint(context).SendAsync);
 
     /// <summary>Asks the ledger for accounts that exist, for HTTP and for gRPC.</summary>
     /// <exception cref="RequestRefusedException">The node keeps no accounts, or cannot show them now.</exception>
-    public static Task<AccountReading[]> ReadAsync(EndpointContext node, long[] accounts, CancellationToken aborted) =>
-        LedgerQuestions.AskAsync<AccountReading[]>(node, (queries, answer) => queries.Ask(accounts, answer), aborted);
+    public static async Task<AccountReading[]> ReadAsync(EndpointContext node, long[] accounts, CancellationToken aborted)
+    {
+        AccountQueries ledger = LedgerQuestions.LedgerOf(node);
+        try
+        {
+            return await AskAsync(node.Gate, ledger, accounts)
+                .WaitAsync(node.Settings.SubmissionTimeout, node.Settings.Clock, aborted).ConfigureAwait(false);
+        }
+        catch (TimeoutException)
+        {
+            throw LedgerQuestions.Unavailable(LedgerQuestions.Late);
+        }
+    }
+
+    /// <summary>A query stays at the ledger after its request has given up, so it does not count for a connection.</summary>
+    private static async Task<AccountReading[]> AskAsync(ConnectionGate gate, AccountQueries ledger, long[] accounts)
+    {
+        gate.Add(accounts.Length * AccountBytes);
+        try
+        {
+            return await LedgerQuestions.AnswerAsync<AccountReading[]>(answer => ledger.Ask(accounts, answer)).ConfigureAwait(false);
+        }
+        finally
+        {
+            gate.Add(-accounts.Length * AccountBytes);
+        }
+    }
 
     private async Task SendAsync(HttpContext http)
     {

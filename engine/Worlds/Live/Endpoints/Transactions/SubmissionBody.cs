@@ -27,6 +27,9 @@ internal static class SubmissionBody
     /// <summary>Fields of the v11 interface that are accepted and ignored: there are no fees and no users.</summary>
     private static readonly string[] WithoutEffect = ["userId", "gasLimit", "gasPrice"];
 
+    /// <summary>The most bytes that the field <c>raw</c> can carry in a body of a size. Base64 has four characters for three.</summary>
+    public static int RawBytesMax(int bodyBytes) => Math.Max(0, bodyBytes - """{"raw":""}""".Length) / 4 * 3;
+
     /// <summary>Converts a body.</summary>
     /// <returns>All bytes of the transaction, including the signature.</returns>
     /// <exception cref="RequestRefusedException">The body is not valid.</exception>

@@ -11,7 +11,6 @@ namespace Aurigraph.Live.Endpoints.Transactions;
 internal sealed class TransactionEndpoints(EndpointContext context)
 {
     private const string Path = TransactionIntake.Path;
-    private const int RetryAfterSeconds = 1;
 
     public static void Map(RouteTable routes, EndpointContext context)
     {
@@ -44,8 +43,6 @@ internal sealed class TransactionEndpoints(EndpointContext context)
     {
         if (refusal.Status == StatusCodes.Status401Unauthorized)
             headers.WWWAuthenticate = "Bearer";
-        else if (refusal.Status is StatusCodes.Status429TooManyRequests or StatusCodes.Status503ServiceUnavailable)
-            headers.RetryAfter = RetryAfterSeconds.ToString();
         else if (refusal.Status == StatusCodes.Status504GatewayTimeout)
             headers.Location = $"{Path}/{TransactionIntake.IdOf(transaction)}"; // A gateway learns from it which node to ask.
     }

@@ -148,7 +148,7 @@ internal sealed class TransactionIntake(EndpointContext context)
     private async ValueTask<SubmissionOutcome> OfferAsync(byte[] transaction, HttpContext http)
     {
         var held = GatedConnection.Of(http);
-        held?.Hold();
+        held.Hold();
         try
         {
             return await context.View.SubmitAsync(transaction, DueOf(http.Request), http.RequestAborted)
@@ -162,7 +162,7 @@ internal sealed class TransactionIntake(EndpointContext context)
         }
         finally
         {
-            held?.Release();
+            held.Release();
         }
     }
 
