@@ -2,13 +2,16 @@
 """Lets a release write the data folders of cluster.yaml, and keeps them with what its nodes reported. See README.md."""
 import argparse
 import base64
+import hashlib
 import json
 import socket
+import struct
 import subprocess
 import sys
 import tempfile
 import time
 import urllib.error
+import urllib.parse
 import urllib.request
 import zipfile
 from pathlib import Path
@@ -20,7 +23,10 @@ LAGGING, ORIGIN = "validator-3", "business-1"
 PORTS_PER_NODE = 3
 CHECKPOINT_SECONDS = 0.8
 DEADLINE_SECONDS = 60
-CONTRACT_VERSION = 4
+CONTRACT_VERSION, RECORD_VERSION = 4, 7
+VALUE_BYTES = 100
+RECORD_SETTINGS = [f"workload.mix=[{{name: put, share: 100%, size: 160B, writes: 2, records: {{changes: 2, size: {VALUE_BYTES}B}}}}]",
+                   "workload.records.existing=5"]
 
 
 class Cluster:
@@ -32,6 +38,8 @@ class Cluster:
         self.processes: dict[str, subprocess.Popen[bytes]] = {}
         self.transfers: list[dict[str, int]] = []
         self.contracts: list[str] = []
+        self.writes_records = set(RECORD_SETTINGS) <= set(overrides)
+        self.records: dict[str, str] = {}
         self.reported: dict[str, dict[str, Any]] = {}
         self.http = urllib.request.build_opener(urllib.request.ProxyHandler({}))
 
@@ -63,19 +71,40 @@ class Cluster:
 
     def post(self, transfer: dict[str, int]) -> None:
         """Posts over HTTP, where a transaction is padded with zeros. Each transfer becomes an entry of its own."""
-        self.finalize(transfer)
+        if self.writes_records:
+            self.put(transfer)
+        else:
+            self.finalize(transfer)
         self.transfers.append(transfer)
+
+    def put(self, transfer: dict[str, int]) -> None:
+        """Sends a transfer as a call that replaces one record and creates another, and notes the values that the node then shows."""
+        self.until_version(RECORD_VERSION)
+        payer, nonce = transfer["fromAddress"], transfer["nonce"]
+        keys = [f"shared/{nonce % 3}", f"é/{nonce}"]
+        data = struct.pack("<5q", transfer["amount"], 0, 0, VALUE_BYTES - nonce, nonce)
+        named = struct.pack("<H", len(keys)) + b"".join(struct.pack("<H", len(key.encode())) + key.encode() for key in keys)
+        rest = struct.pack("<HHIII", 2, 0, len(data), payer, transfer["toAddress"]) + named + struct.pack("<H", 0) + data
+        call = struct.pack("<QI", payer, 32 + len(rest)) + b"CAL\x83" + hashlib.sha256(rest).digest()[:8] + struct.pack("<Q", nonce) + rest
+        path = self.finalize({"raw": base64.b64encode(call).decode()})
+        self.wait(f"{transfer} is executed", lambda: "outcome" in self.ask(ORIGIN, path))
+        self.records.update({key: self.ask(ORIGIN, "/api/v11/records?key=" + urllib.parse.quote(key))["value"] for key in keys})
+
+    def until_version(self, version: int) -> None:
+        self.wait(f"the network is at version {version}", lambda: self.ask(ORIGIN, "/api/v11/info")["protocol"]["stateVersion"] >= version)
 
     def deploy(self, code: str) -> None:
         """The payer is an account that makes no transfer."""
-        self.wait("the network takes contracts", lambda: self.ask(ORIGIN, "/api/v11/info")["protocol"]["stateVersion"] >= CONTRACT_VERSION)
+        self.until_version(CONTRACT_VERSION)
         data = base64.b64encode(code.encode()).decode()
         self.finalize({"transactionType": "SMART_CONTRACT", "fromAddress": 99, "nonce": len(self.contracts) + 1, "data": data})
         self.contracts.append(code)
 
-    def finalize(self, transaction: dict[str, Any]) -> None:
+    def finalize(self, transaction: dict[str, Any]) -> str:
+        """Returns the path of the status."""
         path = "/api/v11/transactions/" + self.ask(ORIGIN, "/api/v11/transactions", transaction)["id"]
         self.wait(f"{transaction} is final", lambda: self.ask(ORIGIN, path)["status"] == "FINALIZED")
+        return path
 
     def post_around_checkpoint(self) -> None:
         """The first entry after a pause causes a checkpoint. The next ones are only in the log."""
@@ -141,7 +170,7 @@ def pack(cluster: Cluster, overrides: list[str], target: Path) -> None:
                     sys.exit(f"{name} contains '{private}'. Run this script as README.md shows.")
             archive.writestr(zipfile.ZipInfo(name), content, zipfile.ZIP_DEFLATED)
     kept = {"overrides": overrides, "nodes": cluster.reported, "transfers": cluster.transfers, "contracts": cluster.contracts,
-            "lengths": lengths}
+            "records": cluster.records, "lengths": lengths}
     target.with_suffix(".json").write_text(json.dumps(kept, indent=1) + "\n")
 
 
@@ -152,10 +181,12 @@ def main() -> None:
     parser.add_argument("--after", type=Path, help="an earlier aurigraph-sim that runs on the folders first")
     parser.add_argument("--set", action="append", default=[], help="overrides a key of the scenario")
     parser.add_argument("--contracts", action="store_true", help="also deploys two contracts")
+    parser.add_argument("--records", action="store_true", help="makes each transfer a call that also writes records")
     parser.add_argument("--base-port", type=int, default=7700)
     arguments = parser.parse_args()
+    overrides = arguments.set + (RECORD_SETTINGS if arguments.records else [])
     with tempfile.TemporaryDirectory() as folder:
-        cluster = Cluster(Path(folder), arguments.base_port, arguments.set)
+        cluster = Cluster(Path(folder), arguments.base_port, overrides)
         try:
             if arguments.after:
                 run(cluster, arguments.after.resolve(), repeats=False, deploys=False)
@@ -163,7 +194,7 @@ def main() -> None:
         finally:
             cluster.terminate(list(cluster.processes))
         arguments.target.parent.mkdir(exist_ok=True)
-        pack(cluster, arguments.set, arguments.target)
+        pack(cluster, overrides, arguments.target)
 
 
 if __name__ == "__main__":

@@ -15,6 +15,9 @@ internal sealed record KeptCluster(
     /// <summary>The code of the contracts that were deployed, as text.</summary>
     public string[] Contracts { get; init; } = [];
 
+    /// <summary>The value of each record that was written, in Base64.</summary>
+    public Dictionary<string, string> Records { get; init; } = [];
+
     /// <summary>Reads the description of a cluster, such as <c>cbf01661/cluster</c>.</summary>
     public static KeptCluster Read(string name) =>
         JsonSerializer.Deserialize<KeptCluster>(File.ReadAllText(PathOf(name + ".json")), JsonSerializerOptions.Web)!;

@@ -33,6 +33,7 @@ public sealed class KeptFoldersTests
     private const string Sixth = "f3485a82/cluster";
     private const string SixthWhole = "f3485a82/whole";
     private const string SixthUpgraded = "f3485a82/upgraded";
+    private const string SixthRecords = "f3485a82/records";
 
     private static readonly NodeId Lagging = NodeId.Validator(3);
     private static readonly NodeId Origin = NodeId.Business(1);
@@ -112,6 +113,27 @@ public sealed class KeptFoldersTests
         await nodes.FinalizeAsync(Origin, Fresh);
         Assert.Equal(BalancesHashOf(executed), (await AgreedAsync(nodes, opened.LastApplied + 3)).BalancesHash);
         await UntilLeaderIsKnownAsync(nodes, Slim);
+    }
+
+    [Theory]
+    [InlineData(SixthRecords)]
+    public async Task Every_record_has_the_value_that_the_release_reported_also_on_a_node_that_executes_the_whole_log(string name)
+    {
+        var kept = KeptCluster.Read(name);
+        Hashes reported = kept.Nodes["validator-1"];
+        await using RunningNodes nodes = KeptCluster.Unpack(name);
+        Directory.Delete(nodes.FolderOf(Origin), recursive: true);
+
+        await StartAsync(nodes, All);
+
+        Hashes opened = await AgreedAsync(nodes, reported.LastApplied);
+        Assert.Equal((reported.StateHash, reported.BalancesHash), (opened.StateHash, opened.BalancesHash));
+        Assert.NotEmpty(kept.Records);
+        foreach ((string key, string value) in kept.Records)
+        {
+            foreach (NodeId node in All.Except([Slim]))
+                Assert.Equal(value, (string?)(await nodes.GetAsync(node, $"/api/v11/records?key={Uri.EscapeDataString(key)}"))["value"]);
+        }
     }
 
     [Fact]

@@ -22,6 +22,7 @@ public sealed class KeptVerdictTests
     [InlineData("f3485a82/cluster")]
     [InlineData("f3485a82/whole")]
     [InlineData("f3485a82/upgraded")]
+    [InlineData("f3485a82/records")]
     public async Task The_folders_of_a_release_are_intact_until_the_archive_is_lost(string name)
     {
         await using RunningNodes nodes = KeptCluster.Unpack(name);
