@@ -18,8 +18,10 @@ public sealed class InfoTests
         Assert.Equal(
             $$"""{"node_id":"validator-1","node_type":"validator","network_id":"lab","cluster_size":1,"api_endpoint":"http://127.0.0.1:{{node.Port}}/api/v11","ports":{"http":{{node.Port}}},"admits_transactions":true}""",
             info["network"]!.ToJsonString());
-        Assert.Equal("""{"accounts":1000,"transaction_bytes":40,"signature_bytes":0,"contract_bytes":8,"call_bytes":0,"record_bytes":0,"""
+        Assert.Equal("""{"accounts":1000,"transaction_bytes":40,"signature_bytes":0,"contract_bytes":8,"call_bytes":0,"""
             + """
+            "call_bytes_http":0,"call_bytes_grpc":0,"record_bytes":0,
+            """ + """
             "keys_per_call":0,"application":"payments","application_version":1,"nonces":"any","outcomes_kept":0,"batch_streams":0}
             """,
             info["transactions"]!.ToJsonString());
