@@ -29,9 +29,9 @@ public sealed class ExplorerFixture : IAsyncLifetime, IDisposable
             RunResult result = Simulator.Run(scenario, null, null, CancellationToken.None).Result;
             RunReport.Write(_folder[name], result, reading.Experiment!, reading.ResolvedYaml);
         }
-        _server = await ExplorerServer.StartAsync(new ExplorerSettings(Folder) { Port = 0 });
+        _server = await ExplorerServer.StartAsync(new ExplorerSettings(Folder) { Port = 0, IdleTimeout = Stuck.After });
         Client.Dispose();
-        Client = new HttpClient { BaseAddress = _server.Address };
+        Client = new HttpClient { BaseAddress = _server.Address, Timeout = Stuck.After };
     }
 
     public async Task DisposeAsync()
@@ -56,7 +56,7 @@ public sealed class ExplorerFixture : IAsyncLifetime, IDisposable
     /// <summary>Waits until a run is over and returns it with all its seconds.</summary>
     public async Task<JsonElement> EndOfAsync(string id)
     {
-        using var deadline = new CancellationTokenSource(TimeSpan.FromSeconds(60));
+        using var deadline = new CancellationTokenSource(Stuck.After);
         while (true)
         {
             JsonElement run = await Client.GetFromJsonAsync<JsonElement>($"/api/runs/{id}", deadline.Token);

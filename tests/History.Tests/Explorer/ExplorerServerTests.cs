@@ -83,7 +83,7 @@ public sealed class ExplorerServerTests(ExplorerFixture explorer) : IClassFixtur
     [InlineData("/files/%2e%2e/outside.txt")]
     [InlineData("/files/one%2f..%2f..%2foutside.txt")]
     [InlineData("/files/..%5coutside.txt")]
-    [InlineData("/files//etc/hostname")]
+    [InlineData("/files/OUTSIDE/outside.txt")]
     [InlineData("/files/link/outside.txt")]
     [InlineData("/files/one")]
     [InlineData("/files/one/none.html")]
@@ -98,6 +98,7 @@ public sealed class ExplorerServerTests(ExplorerFixture explorer) : IClassFixtur
         try
         {
             using var client = new HttpClient();
+            path = path.Replace("OUTSIDE", Path.GetFullPath(outside), StringComparison.Ordinal);
             var address = new Uri($"{explorer.Client.BaseAddress!.GetLeftPart(UriPartial.Authority)}{path}",
                 new UriCreationOptions { DangerousDisablePathAndQueryCanonicalization = true });
             using HttpResponseMessage answer = await client.GetAsync(address);
@@ -132,15 +133,34 @@ public sealed class ExplorerServerTests(ExplorerFixture explorer) : IClassFixtur
     [InlineData("{}", HttpStatusCode.BadRequest)]
     [InlineData("{\"scenario\":\"quickstart\",\"changes\":[null]}", HttpStatusCode.BadRequest)]
     [InlineData("[]", HttpStatusCode.BadRequest)]
-    [InlineData(null, HttpStatusCode.RequestEntityTooLarge)]
-    public async Task A_malformed_request_is_refused_with_a_reason(string? body, HttpStatusCode status)
+    public async Task A_malformed_request_is_refused_with_a_reason(string body, HttpStatusCode status)
     {
-        using var content = new StringContent(body ?? new string(' ', 2_000_000), Encoding.UTF8, "application/json");
+        using var content = new StringContent(body, Encoding.UTF8, "application/json");
 
         using HttpResponseMessage answer = await explorer.Client.PostAsync(new Uri("/api/runs", UriKind.Relative), content);
 
         Assert.Equal(status, answer.StatusCode);
         Assert.Contains("error", await answer.Content.ReadAsStringAsync(), StringComparison.Ordinal);
+    }
+
+    /// <summary>The client sends its whole body before it reads, and 20 MB fit into no buffer of a socket.</summary>
+    [Theory]
+    [InlineData(1_000_000, false, HttpStatusCode.BadRequest, "`scenario`")]
+    [InlineData(1_000_001, false, HttpStatusCode.RequestEntityTooLarge, "may have 1000000 bytes")]
+    [InlineData(20_000_000, false, HttpStatusCode.RequestEntityTooLarge, "may have 1000000 bytes")]
+    [InlineData(20_000_000, true, HttpStatusCode.RequestEntityTooLarge, "may have 1000000 bytes")]
+    public async Task The_sender_of_a_large_request_can_read_its_refusal(int bytes, bool isChunked, HttpStatusCode status, string reason)
+    {
+        using var request = new HttpRequestMessage(HttpMethod.Post, new Uri("/api/runs", UriKind.Relative))
+        {
+            Content = new StringContent("{}".PadLeft(bytes), Encoding.UTF8, "application/json"),
+            Headers = { TransferEncodingChunked = isChunked },
+        };
+
+        using HttpResponseMessage answer = await explorer.Client.SendAsync(request);
+
+        Assert.Equal(status, answer.StatusCode);
+        Assert.Contains(reason, await answer.Content.ReadAsStringAsync(), StringComparison.Ordinal);
     }
 
     [Fact]
@@ -168,8 +188,10 @@ public sealed class ExplorerServerTests(ExplorerFixture explorer) : IClassFixtur
     [Fact]
     public async Task A_change_cannot_read_files_of_this_machine()
     {
+        string file = Path.Combine(explorer.Folder, "one", "scenario.yaml");
+
         using HttpResponseMessage answer = await explorer.Client.PostAsJsonAsync(
-            "/api/runs", new { scenario = "quickstart", changes = new[] { "network=/etc/hostname.yaml" } });
+            "/api/runs", new { scenario = "quickstart", changes = new[] { $"network={file}" } });
 
         Assert.Equal(HttpStatusCode.BadRequest, answer.StatusCode);
         Assert.Contains("files cannot be used here", await answer.Content.ReadAsStringAsync(), StringComparison.Ordinal);

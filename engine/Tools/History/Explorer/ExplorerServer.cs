@@ -21,10 +21,6 @@ namespace Aurigraph.History.Explorer;
 public sealed class ExplorerServer : IAsyncDisposable
 {
     private const int ConnectionsMax = 100;
-    private const int BodyBytesMax = 1_000_000;
-
-    // Silent connections must not use up the limit for long.
-    private static readonly TimeSpan IdleTimeout = TimeSpan.FromSeconds(5);
 
     private readonly WebApplication _server;
     private readonly RunQueue _queue;
@@ -83,6 +79,7 @@ public sealed class ExplorerServer : IAsyncDisposable
         WebApplication server = builder.Build();
         server.Use(new RequestGuard(settings).InvokeAsync);
         server.UseStatusCodePages(page => Explain(page.HttpContext.Response));
+        server.Use(BodyLimit.InvokeAsync);
         server.MapOpenApi("/openapi.json");
         PageEndpoints.Map(server);
         var index = new ResultIndex(settings.Folder);
@@ -96,9 +93,9 @@ public sealed class ExplorerServer : IAsyncDisposable
         server.AddServerHeader = false;
         server.Limits.MaxConcurrentConnections = ConnectionsMax;
         server.Limits.MaxConcurrentUpgradedConnections = 0;
-        server.Limits.MaxRequestBodySize = BodyBytesMax;
-        server.Limits.RequestHeadersTimeout = IdleTimeout;
-        server.Limits.KeepAliveTimeout = IdleTimeout;
+        server.Limits.MaxRequestBodySize = BodyLimit.DiscardedBytesMax;
+        server.Limits.RequestHeadersTimeout = settings.IdleTimeout;
+        server.Limits.KeepAliveTimeout = settings.IdleTimeout;
         server.Listen(settings.Address, settings.Port, listen => listen.Protocols = HttpProtocols.Http1);
     }
 
@@ -108,7 +105,7 @@ public sealed class ExplorerServer : IAsyncDisposable
     {
         StatusCodes.Status400BadRequest => "The request does not have the form that /openapi.json describes.",
         StatusCodes.Status404NotFound => "There is nothing at this address.",
-        StatusCodes.Status413PayloadTooLarge => $"A request may have {BodyBytesMax} bytes.",
+        StatusCodes.Status413PayloadTooLarge => $"A request may have {BodyLimit.BytesMax} bytes.",
         _ => "The request cannot be answered; /openapi.json describes what can.",
     };
 

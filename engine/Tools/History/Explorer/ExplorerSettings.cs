@@ -14,4 +14,7 @@ public sealed record ExplorerSettings(string Folder)
 
     /// <summary>Further host names that browsers may use, for a proxy or a name of this machine.</summary>
     public IReadOnlyList<string> Hosts { get; init; } = [];
+
+    /// <summary>How long a connection may be silent. Silent connections must not use up the limit on connections for long.</summary>
+    internal TimeSpan IdleTimeout { get; init; } = TimeSpan.FromSeconds(5);
 }
