@@ -45,7 +45,7 @@ public static class FreePorts
         List<Socket> taken = [];
         foreach (int guard in Enumerable.Range(FirstGuard + block, count))
         {
-            if (Listen(guard) is { } socket)
+            if (Open(guard, listens: true) is { } socket)
             {
                 taken.Add(socket);
                 continue;
@@ -57,20 +57,23 @@ public static class FreePorts
         return true;
     }
 
+    /// <summary>Only binds the port. A child process that starts just now holds a copy of each socket for a moment, and a copy that listens
+    /// would keep the port from its user.</summary>
     private static bool IsFree(int port)
     {
-        using Socket? socket = Listen(port);
+        using Socket? socket = Open(port, listens: false);
         return socket is not null;
     }
 
-    /// <summary>Takes a port, or returns null if it is taken. Several sockets can bind the same port, but only one can listen.</summary>
-    private static Socket? Listen(int port)
+    /// <summary>Returns null if the port is taken. Several sockets can bind the same port, but only while none of them listens.</summary>
+    private static Socket? Open(int port, bool listens)
     {
         var socket = new Socket(AddressFamily.InterNetwork, SocketType.Stream, ProtocolType.Tcp);
         try
         {
             socket.Bind(new IPEndPoint(IPAddress.Loopback, port));
-            socket.Listen(1);
+            if (listens)
+                socket.Listen(1);
             return socket;
         }
         catch (SocketException)
