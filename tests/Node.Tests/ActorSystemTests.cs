@@ -14,7 +14,7 @@ namespace Aurigraph.Node.Tests;
 /// the test moves their scheduler, so the absence of a message needs no waiting.</summary>
 public sealed class ActorSystemTests() : Akka.TestKit.Xunit2.TestKit(Configuration)
 {
-    private const string Configuration = """
+    private const string Configuration = Stuck.AkkaSettings + """
         akka.loglevel = OFF
         akka.scheduler.implementation = "Akka.TestKit.TestScheduler, Akka.TestKit"
         akka.actor.deployment { "/node/*" { dispatcher = akka.test.calling-thread-dispatcher } }

@@ -2,6 +2,7 @@ using System.Diagnostics;
 using System.Globalization;
 using System.Net.Http;
 using System.Text.Json;
+using Aurigraph.CommandLine.Tests.Live;
 using Aurigraph.CommandLine.Tests.Running;
 using Aurigraph.Live.Nodes;
 using Aurigraph.Runs.Tests;
@@ -11,9 +12,11 @@ using Aurigraph.Units;
 
 namespace Aurigraph.CommandLine.Tests.Commands;
 
+/// <summary>The driver leaves out what it would send late, so no other test may hold up this process.</summary>
+[Collection(SerialCollection.Name)]
 public sealed class DriveCommandTests : IDisposable
 {
-    private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(60);
+    private static readonly TimeSpan Timeout = Stuck.After;
 
     private readonly ScenarioFolder _folder = ScenarioFolder.With("alone.yaml", ScenarioFolder.Alone);
     private readonly DirectoryInfo _data = Directory.CreateTempSubdirectory("aurigraph-drive-");
@@ -31,7 +34,8 @@ public sealed class DriveCommandTests : IDisposable
         await using (node)
         {
             CommandOutcome outcome =
-                (await _folder.RunAsync("drive", "alone.yaml", "--target", $"127.0.0.1:{port}", "--for", "2s", "--driver", "7")).Exits(0);
+                (await _folder.RunAsync(
+                    "drive", "alone.yaml", "--target", $"127.0.0.1:{port}", "--for", "2s", "--driver", "7", "--set", "drain=3m")).Exits(0);
 
             Assert.InRange(outcome.OutputLines.Count, 5, 15);
             JsonElement document = JsonDocument.Parse(await File.ReadAllTextAsync(_folder["results/alone-drive/drive.json"])).RootElement;

@@ -54,13 +54,16 @@ public sealed class HistoryCommandTests : IDisposable
     [Theory]
     [InlineData("small.yaml", "it is not a SQLite file")]
     [InlineData(".", "it is a folder")]
-    [InlineData("Host=127.0.0.1;Port=1;Password=hidden", "127.0.0.1:1 (PostgreSQL) cannot be used: it does not answer")]
+    [InlineData("Host=127.0.0.1;Port=CLOSED;Password=hidden", "127.0.0.1:CLOSED (PostgreSQL) cannot be used: it does not answer")]
     [InlineData("Host=127.0.0.1:x;Password=hidden", "a wrong port")]
     [InlineData("Host=127.0.0.1;Pasword=hidden", "an unknown key")]
     [InlineData("Password=hidden", "names no host")]
-    [InlineData("postgres://ci:hidden@localhost/results", "is given as a URL")]
+    [InlineData("postgres://ci:hidden@127.0.0.1:CLOSED/results", "is given as a URL")]
     public async Task A_history_that_cannot_be_used_exits_2_and_nothing_is_written(string history, string cause)
     {
+        using ClosedPort closed = new();
+        history = history.Replace("CLOSED", $"{closed.Address.Port}", StringComparison.Ordinal);
+        cause = cause.Replace("CLOSED", $"{closed.Address.Port}", StringComparison.Ordinal);
         foreach (string command in (string[])["run small.yaml", "capacity small.yaml", "history list", "compare a b"])
         {
             string error = (await RunAsync($"{command} --history {history}", 2)).Error;

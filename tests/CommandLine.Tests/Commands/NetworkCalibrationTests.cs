@@ -50,11 +50,9 @@ public sealed class NetworkCalibrationTests : IDisposable
     [Fact]
     public async Task An_address_that_does_not_answer_is_named()
     {
-        // The port is ours, and refuses connections because nothing listens.
-        using var closed = new Socket(AddressFamily.InterNetwork, SocketType.Stream, ProtocolType.Tcp);
-        closed.Bind(new IPEndPoint(IPAddress.Loopback, 0));
+        using var closed = new ClosedPort();
 
-        await IsRefusedAsync(Reading(closed.LocalEndPoint!), $"{closed.LocalEndPoint}");
+        await IsRefusedAsync(Reading(closed.Address), $"{closed.Address}");
     }
 
     [Fact]
@@ -81,10 +79,12 @@ public sealed class NetworkCalibrationTests : IDisposable
         while (true)
         {
             using TcpClient client = await server.AcceptTcpClientAsync(stop);
-            NetworkStream stream = client.GetStream();
-            await stream.WriteAsync(answer, stop);
-            // Closing with a request unread would reset the connection.
-            await stream.CopyToAsync(Stream.Null, stop);
+            using var request = new StreamReader(client.GetStream());
+            while (await request.ReadLineAsync(stop) is { Length: > 0 })
+            {
+                // Closing with a request unread would reset the connection.
+            }
+            await client.GetStream().WriteAsync(answer, stop);
         }
     }
 

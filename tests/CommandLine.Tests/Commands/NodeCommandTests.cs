@@ -62,7 +62,7 @@ public sealed class NodeCommandTests : IDisposable
     {
         DataFolder.Open(LocalMachine.At(_folder["data"]), "aurigraph", NodeId.Validator(1), null, TimeProvider.System).Dispose();
         string identity = Regex.Replace(await File.ReadAllTextAsync(_folder["data/identity"]), line, other, RegexOptions.None,
-            TimeSpan.FromSeconds(1));
+            Regex.InfiniteMatchTimeout);
         await File.WriteAllTextAsync(_folder["data/identity"], identity);
         IReadOnlyList<string> entries = _folder.Entries;
 

@@ -31,10 +31,14 @@ public sealed class SweepCommandTests : IDisposable
     [InlineData("sweep sweep.yaml --cluster --certificate small.yaml", "--authority: it is missing")]
     [InlineData("worker --join 127.0.0.1", "and a port")]
     [InlineData("worker --join 192.0.2.1:7500", "needs certificates or a secret")]
-    [InlineData("worker --join 127.0.0.1:1 --secret small.yaml", "all workers --secret FILE")]
-    [InlineData("worker --join 127.0.0.1:1 --wait 1s", "No coordinator answers at 127.0.0.1:1")]
+    [InlineData("worker --join CLOSED --secret small.yaml", "all workers --secret FILE")]
+    [InlineData("worker --join CLOSED --wait 1s", "No coordinator answers at CLOSED")]
     public async Task Bad_input_is_refused_and_nothing_is_written(string line, string expected)
     {
+        using ClosedPort closed = new();
+        line = line.Replace("CLOSED", $"{closed.Address}", StringComparison.Ordinal);
+        expected = expected.Replace("CLOSED", $"{closed.Address}", StringComparison.Ordinal);
+
         Assert.Contains(expected, (await _folder.RunAsync(line.Split(' '))).Exits(2).Error, StringComparison.Ordinal);
         Assert.Equal(["empty.yaml", "small.yaml", "sweep.yaml"], _folder.Entries);
     }

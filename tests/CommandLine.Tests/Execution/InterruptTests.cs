@@ -37,13 +37,12 @@ public class InterruptTests
         JsonElement summary = JsonDocument.Parse(outcome.Output).RootElement;
         Assert.True(summary.GetProperty("partial").GetBoolean());
         Assert.True(summary.GetProperty("throughput").GetProperty("final").GetInt64() > 0);
-        Assert.InRange(summary.GetProperty("wall").GetProperty("virtualSeconds").GetDouble(), 1, (20 * 60) + 1);
+        Assert.InRange(summary.GetProperty("wall").GetProperty("virtualSeconds").GetDouble(), 1, (2 * 3_600) + 1);
         Assert.Equal(File.ReadAllText(folder["results/small/summary.json"]), outcome.Output);
         Assert.True(File.Exists(folder["results/small/report.html"]));
     }
 
-    /// <summary>Long enough to outlast the ten seconds between two lines of progress, and short enough that a busy machine soon
-    /// completes the tenth that the second line waits for.</summary>
+    /// <summary>Long enough to outlast the ten seconds between two lines of progress, on a fast machine too.</summary>
     private static ScenarioFolder Long() =>
-        ScenarioFolder.With("small.yaml", ScenarioFolder.Small.Replace("duration: 1s", "duration: 20m", StringComparison.Ordinal));
+        ScenarioFolder.With("small.yaml", ScenarioFolder.Small.Replace("duration: 1s", "duration: 2h", StringComparison.Ordinal));
 }

@@ -16,7 +16,7 @@ namespace Aurigraph.CommandLine.Tests.Live;
 [Collection(LiveCollection.Name)]
 public sealed class ContractNetworkTests
 {
-    private static readonly TimeSpan Patience = TimeSpan.FromMinutes(1);
+    private static readonly TimeSpan Patience = Stuck.After;
     private static readonly NodeId First = NodeId.Business(1);
     private static readonly NodeId Second = NodeId.Business(2);
 

@@ -12,7 +12,7 @@ internal sealed class HostileConnections(string cluster, ReadOnlyMemory<byte> di
     IReadOnlyList<(NodeId Node, NodeAddress Peers, NodeAddress Http)> targets) : IDisposable
 {
     private const int AtOnce = 16;
-    private static readonly TimeSpan Deadline = TimeSpan.FromSeconds(60);
+    private static readonly TimeSpan Deadline = Stuck.After;
     private static readonly byte[] Nonsense = [.. Enumerable.Repeat((byte)0xFF, 64), .. "\r\n\r\n"u8];
     private static readonly byte[] HalfGreeting = [(byte)'A', (byte)'U', (byte)'R'];
     private static readonly byte[] HalfRequest = "GET /q/health/live HT"u8.ToArray();

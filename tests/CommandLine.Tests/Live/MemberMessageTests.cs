@@ -15,7 +15,7 @@ namespace Aurigraph.CommandLine.Tests.Live;
 /// <summary>A member with the product's settings, and a peer with the defaults of Akka, as releases up to 0.3.0 have them.</summary>
 public sealed class MemberMessageTests
 {
-    private const string OnLoopback = """
+    private const string OnLoopback = Stuck.AkkaSettings + """
         akka {
           loglevel = OFF
           stdout-loglevel = OFF
@@ -33,7 +33,7 @@ public sealed class MemberMessageTests
     [InlineData("host")]
     public async Task A_member_lets_a_peer_join_and_reads_its_texts_but_no_other_types(string kind)
     {
-        using var expiry = new CancellationTokenSource(TimeSpan.FromSeconds(15));
+        using var expiry = new CancellationTokenSource(Stuck.After);
         using var member = ActorSystem.Create("members", ConfigurationFactory.ParseString(OnLoopback).WithFallback(SettingsOf(kind)));
         using var peer = ActorSystem.Create("members", OnLoopback);
         var received = Channel.CreateUnbounded<object>();
@@ -42,7 +42,7 @@ public sealed class MemberMessageTests
         await Cluster.Get(member).JoinAsync(address, expiry.Token);
         Cluster.Get(peer).Join(address);
         ActorSelection selection = peer.ActorSelection(new RootActorPath(address) / "user" / "inbox");
-        IActorRef inbox = await selection.ResolveOne(TimeSpan.FromMinutes(1), expiry.Token);
+        IActorRef inbox = await selection.ResolveOne(Stuck.After, expiry.Token);
         using var pause = new PeriodicTimer(TimeSpan.FromMilliseconds(20));
         while (Cluster.Get(peer).State.Members.Count < 2)
             await pause.WaitForNextTickAsync(expiry.Token);

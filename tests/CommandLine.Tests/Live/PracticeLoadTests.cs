@@ -18,7 +18,7 @@ public class PracticeLoadTests
         ExperimentDefinition experiment = ScenarioReader.Read(
             "quickstart", [$"workload.client.protocol={protocol}", "crypto.scheme=ed25519", setting]).Experiment!;
         using var keys = new AccountKeys(experiment.Crypto.Scheme, experiment.Seed);
-        using var limit = new CancellationTokenSource(TimeSpan.FromMinutes(1));
+        using var limit = new CancellationTokenSource(Stuck.After);
         List<string> warnings = [];
 
         long final = await new PracticeLoad(experiment, keys, warnings.Add).RunAsync(50, limit.Token);

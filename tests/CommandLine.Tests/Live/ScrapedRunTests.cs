@@ -96,9 +96,10 @@ public sealed partial class ScrapedRunTests
         return Interval().Replace(here, "${key}: 500ms");
     }
 
-    [GeneratedRegex("""targets: \["[^"]+"\](?<labels>\s+labels: \{ ?node: (?<node>[a-z]+-[0-9]+),)""", RegexOptions.CultureInvariant, 1000)]
+    [GeneratedRegex("""targets: \["[^"]+"\](?<labels>\s+labels: \{ ?node: (?<node>[a-z]+-[0-9]+),)""",
+        RegexOptions.CultureInvariant, Timeout.Infinite)]
     private static partial Regex Target();
 
-    [GeneratedRegex("(?<key>scrape_interval|scrape_timeout): [0-9]+s", RegexOptions.CultureInvariant, 1000)]
+    [GeneratedRegex("(?<key>scrape_interval|scrape_timeout): [0-9]+s", RegexOptions.CultureInvariant, Timeout.Infinite)]
     private static partial Regex Interval();
 }

@@ -6,6 +6,7 @@ using System.Security.Cryptography.X509Certificates;
 using Aurigraph.CommandLine.Tests.Live.Services;
 using Aurigraph.CommandLine.Tests.Running;
 using Aurigraph.Runs.Tests;
+using Aurigraph.Testbed.Sessions;
 
 namespace Aurigraph.CommandLine.Tests.Live;
 
@@ -19,7 +20,8 @@ public sealed class SecuredRolloutTests
     [InlineData("https")]
     public async Task A_transfer_through_the_gateway_becomes_final_only_with_the_token(string scheme)
     {
-        string net = $"127.{Random.Shared.Next(2, 255)}.{Random.Shared.Next(256)}";
+        int unique = FreePorts.Find(1)!.Value; // No other process gets this number.
+        string net = $"127.{unique / 256}.{unique % 256}";
         using var folder = ScenarioFolder.With("two.yaml", $$"""
             schema: aurigraph.sim/1
             name: two

@@ -32,7 +32,7 @@ public sealed partial class ProgressDisplayTests : IDisposable
         using IProgressTask task = _display.Begin("small");
 
         // Updates that follow the last one too soon are skipped.
-        Assert.True(SpinWait.SpinUntil(() => Shows(task, "2 s of [4 s]"), TimeSpan.FromSeconds(30)));
+        Assert.True(SpinWait.SpinUntil(() => Shows(task, "2 s of [4 s]"), Stuck.After));
         Assert.Contains("50 %", _screen.ToString(), StringComparison.Ordinal);
     }
 
@@ -54,7 +54,7 @@ public sealed partial class ProgressDisplayTests : IDisposable
         _terminal.Profile.Width = 60;
         _terminal.Profile.Capabilities.ColorSystem = ColorSystem.NoColors;
         using (IProgressTask task = _display.Begin(new string('n', 70)))
-            Assert.True(SpinWait.SpinUntil(() => Shows(task, "wwww", text: new string('w', 90)), TimeSpan.FromSeconds(30)));
+            Assert.True(SpinWait.SpinUntil(() => Shows(task, "wwww", text: new string('w', 90)), Stuck.After));
 
         string[] lines = Escape().Replace(_screen.ToString(), "").Split(['\n', '\r'], StringSplitOptions.RemoveEmptyEntries);
         Assert.InRange(lines.Max(l => l.Length), 1, 60);
@@ -75,7 +75,7 @@ public sealed partial class ProgressDisplayTests : IDisposable
                     task.Show(0.5, "2 s of 4 s", [new("seconds", "2"), new("of", "4")]);
                     return said.Error.Length > 0;
                 },
-                TimeSpan.FromSeconds(30));
+                Stuck.After);
         });
 
         Assert.Matches(@"^progress task=small percent=50 seconds=2 of=4 secondsLeft=[0-9]+\n$", said.Error.ReplaceLineEndings("\n"));
@@ -86,7 +86,7 @@ public sealed partial class ProgressDisplayTests : IDisposable
     {
         using IProgressTask task = _display.Begin("capacity");
 
-        Assert.True(SpinWait.SpinUntil(() => Shows(task, "12 probes", null), TimeSpan.FromSeconds(30)));
+        Assert.True(SpinWait.SpinUntil(() => Shows(task, "12 probes", null), Stuck.After));
         Assert.DoesNotContain("%", _screen.ToString(), StringComparison.Ordinal);
     }
 
@@ -96,7 +96,7 @@ public sealed partial class ProgressDisplayTests : IDisposable
         string line = string.Join(' ', Enumerable.Repeat("word", 50));
         using (IProgressTask task = _display.Begin("small"))
         {
-            Assert.True(SpinWait.SpinUntil(() => Shows(task, "2 s of 4 s"), TimeSpan.FromSeconds(30)));
+            Assert.True(SpinWait.SpinUntil(() => Shows(task, "2 s of 4 s"), Stuck.After));
             _display.Say(line);
         }
         _display.Say("after");
@@ -120,6 +120,6 @@ public sealed partial class ProgressDisplayTests : IDisposable
         return _screen.ToString().Contains(expected, StringComparison.Ordinal);
     }
 
-    [GeneratedRegex("\u001b\\[[0-9;?]*[A-Za-z]", RegexOptions.CultureInvariant, 1_000)]
+    [GeneratedRegex("\u001b\\[[0-9;?]*[A-Za-z]", RegexOptions.CultureInvariant, Timeout.Infinite)]
     private static partial Regex Escape();
 }

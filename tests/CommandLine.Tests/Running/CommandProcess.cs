@@ -150,6 +150,6 @@ internal sealed partial class CommandProcess : IDisposable
         return string.Concat(_errorLines.Select(line => line + '\n'));
     }
 
-    [GeneratedRegex("^progress .* (?:virtualSeconds|seconds)=(?<seconds>[0-9.]+) ", RegexOptions.CultureInvariant, 1000)]
+    [GeneratedRegex("^progress .* (?:virtualSeconds|seconds)=(?<seconds>[0-9.]+) ", RegexOptions.CultureInvariant, Timeout.Infinite)]
     private static partial Regex Progress();
 }

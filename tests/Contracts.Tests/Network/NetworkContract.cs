@@ -136,14 +136,18 @@ public abstract class NetworkContract
         int accepted = 0;
         while (accepted < Many)
         {
+            // A buffer that refuses stays full only if the window was full before.
+            bool wasWindowFull = IsWindowFull();
             if (world.Send(NumberedMessages.Message(accepted + 1, Body), TrafficClass.Bulk) == SendResult.Accepted)
                 accepted++;
-            else if (world.BulkUnderWay > 64_000 - 16_000 - Body)
+            else if (wasWindowFull)
                 return accepted;
             else
-                await world.UntilAsync(() => world.BulkUnderWay > 64_000 - 16_000 - Body, "the window fills");
+                await world.UntilAsync(IsWindowFull, "the window fills");
         }
         throw new InvalidOperationException(
             $"{Many} messages of {Body} bytes were accepted and none was delivered: the buffer is unbounded.");
+
+        bool IsWindowFull() => !world.MaySendMeanwhile && world.BulkUnderWay > 64_000 - 16_000 - Body;
     }
 }

@@ -16,6 +16,9 @@ internal abstract class NetworkWorld : IAsyncDisposable
     /// <summary>Bytes of bulk messages that have left the send buffer and are not delivered yet.</summary>
     public abstract long BulkUnderWay { get; }
 
+    /// <summary>Whether another thread may still take bulk messages from the send buffer while none is delivered.</summary>
+    public virtual bool MaySendMeanwhile => false;
+
     /// <summary>Messages and bytes, as counted by sender and receiver.</summary>
     public abstract (long SentMessages, long SentBytes, long ReceivedMessages, long ReceivedBytes) Counted { get; }
 

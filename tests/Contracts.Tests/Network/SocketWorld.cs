@@ -9,16 +9,18 @@ internal sealed class SocketWorld : NetworkWorld
 {
     private static readonly NodeId First = NodeId.Validator(1);
     private static readonly NodeId Second = NodeId.Validator(2);
-    private static readonly TimeSpan Deadline = TimeSpan.FromSeconds(20);
+    private static readonly TimeSpan Deadline = Stuck.After;
     private readonly SocketNetwork _sender;
     private readonly SocketNetwork _receiver;
     private readonly Lock _gate = new();
     private readonly Queue<Arrival> _held = new();
+    private readonly long _window;
     private bool _holds;
     private long _connections;
 
     public SocketWorld(NetworkLimits limits)
     {
+        _window = limits.Window;
         _sender = new SocketNetwork(Options(First, limits), new Ends(this));
         _receiver = new SocketNetwork(Options(Second, limits), new Ends(this));
         _sender.Start();
@@ -30,6 +32,8 @@ internal sealed class SocketWorld : NetworkWorld
     public override INetworkPort Port => _sender;
 
     public override long BulkUnderWay => _sender.InFlight(Second, TrafficClass.Bulk);
+
+    public override bool MaySendMeanwhile => BulkUnderWay < _window;
 
     public override (long SentMessages, long SentBytes, long ReceivedMessages, long ReceivedBytes) Counted
     {
@@ -97,6 +101,8 @@ internal sealed class SocketWorld : NetworkWorld
         Window = new ByteCount(limits.Window),
         PeerBuffer = new ByteCount(limits.Buffer),
         BackOffMin = TimeSpan.FromMilliseconds(5),
+        HandshakeTimeout = Stuck.After,
+        ElectionTimeout = Stuck.After,
     };
 
     private void Take(in Arrival arrival)

@@ -6,7 +6,7 @@ namespace Aurigraph.Contracts.Tests.Storage;
 /// <summary>Collects the answers of a store in order of arrival.</summary>
 internal sealed class Completions : MinimalActorRef
 {
-    private static readonly TimeSpan Deadline = TimeSpan.FromSeconds(30);
+    private static readonly TimeSpan Deadline = Stuck.After;
     private readonly BlockingCollection<object> _taken = [];
 
     public override ActorPath Path { get; } = new RootActorPath(new Address("akka", "answers"));

@@ -98,7 +98,7 @@ public sealed class RocksBalanceStoreTests : BalanceStoreContract, IDisposable
             return;
         }
         Store.Balances!.Read(new long[] { 3, 700 }, new long[2], new Completions(), new object());
-        Assert.True(SpinWait.SpinUntil(() => _state.Failure is not null, TimeSpan.FromSeconds(30)));
+        Assert.True(SpinWait.SpinUntil(() => _state.Failure is not null, Stuck.After));
         throw _state.Failure!;
     }
 

@@ -8,7 +8,7 @@ namespace Aurigraph.Live.Tests.Compute;
 
 public sealed class ParallelRunTests
 {
-    private static readonly TimeSpan Patience = TimeSpan.FromMinutes(1);
+    private static readonly TimeSpan Patience = Stuck.After;
 
     [Fact]
     public async Task Real_threads_give_the_result_of_the_order_of_the_log()

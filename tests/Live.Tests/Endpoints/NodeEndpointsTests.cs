@@ -4,14 +4,16 @@ using System.Net.Sockets;
 using System.Text;
 using Aurigraph.Live.Endpoints;
 using Aurigraph.Live.Nodes;
+using Aurigraph.Testbed.Sessions;
 using Aurigraph.Units;
 using Aurigraph.Worlds.Intake;
 
 namespace Aurigraph.Live.Tests.Endpoints;
 
+[Collection(SerialCollection.Name)]
 public sealed class NodeEndpointsTests
 {
-    private static readonly TimeSpan Deadline = TimeSpan.FromSeconds(60);
+    private static readonly TimeSpan Deadline = Stuck.After;
 
     [Fact]
     public async Task Endpoints_listen_on_loopback_on_a_free_port_by_default()
@@ -51,8 +53,8 @@ public sealed class NodeEndpointsTests
     [Fact]
     public async Task Closing_frees_the_port()
     {
-        RunningEndpoints node = await RunningEndpoints.StartAsync();
-        int port = node.Port;
+        int port = FreePorts.Find(1)!.Value;
+        RunningEndpoints node = await RunningEndpoints.StartAsync(new EndpointSettings { Port = port });
         await node.DisposeAsync();
 
         using TcpListener next = new(IPAddress.Loopback, port);

@@ -12,7 +12,7 @@ namespace Aurigraph.Live.Tests.Endpoints;
 
 public sealed class RequestLimitTests
 {
-    private static readonly TimeSpan Deadline = TimeSpan.FromSeconds(30);
+    private static readonly TimeSpan Deadline = Stuck.After;
 
     [Theory]
     [InlineData(false)]
@@ -96,21 +96,30 @@ public sealed class RequestLimitTests
         Assert.Equal(HttpStatusCode.Accepted, (await submission).Status);
     }
 
-    [Fact]
-    public async Task Rejected_connections_are_counted_by_reason()
+    [Theory]
+    [InlineData("garbage", "what is this\r\n\r\n")]
+    [InlineData("oversize", "GET /q/health/live HTTP/1.1\r\nHost: x\r\nA: 1\r\nB: 2\r\nC: 3\r\n\r\n")]
+    [InlineData("silence", "GET /q/health/live HTTP/1.1\r\nHost: x\r\n")]
+    [InlineData("toomany", null)]
+    public async Task Rejected_connections_are_counted_by_reason(string kind, string? request)
     {
-        await using RunningEndpoints node = await RunningEndpoints.StartAsync(
-            new EndpointSettings { HeaderBytesMax = 1_000, HeaderTimeout = TimeSpan.FromMilliseconds(100), ConcurrentConnectionsMax = 1 });
-        await TalkAsync(node.Port, "what is this\r\n\r\n");
-        await TalkAsync(node.Port, $"GET /q/health/live HTTP/1.1\r\nHost: x\r\nX: {new string('x', 1_000)}\r\n\r\n");
-        await TalkAsync(node.Port, "GET /q/health/live HTTP/1.1\r\nHost: x\r\n");
-        _ = await node.GetAsync("/q/health/live");
-        // Takes the place of the client's connection.
+        await using RunningEndpoints node = await RunningEndpoints.StartAsync(kind switch
+        {
+            "silence" => new EndpointSettings { HeaderTimeout = TimeSpan.FromMilliseconds(100) },
+            "toomany" => new EndpointSettings { ConcurrentConnectionsMax = 1 },
+            _ => new EndpointSettings { HeadersMax = 3 },
+        });
+        if (request is null)
+            _ = await node.GetAsync("/q/health/live"); // Its connection stays open, and the next one takes its place.
+        else
+            await TalkAsync(node.Port, request);
+
         string metrics = await TalkAsync(node.Port, "GET /q/metrics HTTP/1.1\r\nHost: x\r\nConnection: close\r\n\r\n");
 
-        foreach (string kind in (string[])["garbage", "oversize", "silence", "toomany"])
-            Assert.Contains($"aurigraph_endpoint_refused_total{{node=\"validator-1\",role=\"validator\",kind=\"{kind}\"}} 1\n", metrics,
-                StringComparison.Ordinal);
+        Assert.Equal(
+            [$"aurigraph_endpoint_refused_total{{node=\"validator-1\",role=\"validator\",kind=\"{kind}\"}} 1"],
+            metrics.Split('\n').Where(line => line.StartsWith("aurigraph_endpoint_refused_total", StringComparison.Ordinal)
+                && !line.EndsWith(" 0", StringComparison.Ordinal)));
     }
 
     [Fact]
@@ -162,8 +171,7 @@ public sealed class RequestLimitTests
     {
         using CancellationTokenSource deadline = new(Deadline);
         using TcpClient client = new();
-        await client.ConnectAsync(IPAddress.Loopback, port, deadline.Token);
-        NetworkStream stream = client.GetStream();
+        NetworkStream stream = Connect(client, port);
         StringBuilder reply = new();
         try
         {
@@ -178,5 +186,12 @@ public sealed class RequestLimitTests
             // The server closed the connection with unread data: also fine.
         }
         return reply.ToString();
+    }
+
+    /// <summary>The server's timeouts start with the connection, so the caller must not wait for a thread before it sends.</summary>
+    private static NetworkStream Connect(TcpClient client, int port)
+    {
+        client.Connect(IPAddress.Loopback, port);
+        return client.GetStream();
     }
 }

@@ -16,7 +16,7 @@ internal sealed class RunningEndpoints : IAsyncDisposable
     {
         View = view;
         _endpoints = endpoints;
-        Client = new HttpClient { BaseAddress = endpoints.Address, Timeout = TimeSpan.FromSeconds(60) };
+        Client = new HttpClient { BaseAddress = endpoints.Address, Timeout = Stuck.After };
     }
 
     public FakeNodeView View { get; }
@@ -31,7 +31,7 @@ internal sealed class RunningEndpoints : IAsyncDisposable
         StartAsync(new FakeNodeView(NodeId.Validator(1)), settings);
 
     public static async Task<RunningEndpoints> StartAsync(FakeNodeView view, EndpointSettings? settings = null) =>
-        new(view, await NodeEndpoints.StartAsync(view, settings ?? new EndpointSettings()));
+        new(view, await NodeEndpoints.StartAsync(view, PatientSettings.Of(settings)));
 
     public async Task<(HttpStatusCode Status, JsonNode Body)> GetAsync(string path)
     {

@@ -57,7 +57,7 @@ public sealed class MembershipSecurityTests : IDisposable
     }
 
     private static ActorSystem Start(MembershipSecurity security) => ActorSystem.Create("members", ActorSystemSetup.Create(
-        BootstrapSetup.Create().WithConfig("""
+        BootstrapSetup.Create().WithConfig(Stuck.AkkaSettings + """
             akka {
               loglevel = OFF
               stdout-loglevel = OFF

@@ -1,5 +1,4 @@
 using System.Collections.Concurrent;
-using System.Net;
 using Aurigraph.Live.Network;
 using Aurigraph.Node.Ports;
 using Aurigraph.Units;
@@ -15,6 +14,8 @@ public sealed class ClientConnectionTests
         Window = new ByteCount(50_000),
         Buffer = new ByteCount(100_000),
         Chunk = new ByteCount(10_000),
+        HandshakeTimeout = Stuck.After,
+        ElectionTimeout = Stuck.After,
     };
 
     [Fact]
@@ -83,9 +84,10 @@ public sealed class ClientConnectionTests
             ClientConnection.ConnectAsync(pair.NetworkB.EndPoint, Pair.B, Options, new Frames()));
         Assert.Equal((RefusalKind.NoClients, $"validator-2 at {pair.NetworkB.EndPoint} accepts no clients: connect to a node that does"),
             (refused.Kind, refused.Message));
-        var nobody = new IPEndPoint(IPAddress.Loopback, 1);
-        refused = await Assert.ThrowsAsync<ConnectionException>(() => ClientConnection.ConnectAsync(nobody, Pair.B, Options, new Frames()));
-        Assert.StartsWith("validator-2 at 127.0.0.1:1 cannot be reached: ", refused.Message, StringComparison.Ordinal);
+        using var nobody = new ClosedPort();
+        refused = await Assert.ThrowsAsync<ConnectionException>(() =>
+            ClientConnection.ConnectAsync(nobody.Address, Pair.B, Options, new Frames()));
+        Assert.StartsWith($"validator-2 at {nobody.Address} cannot be reached: ", refused.Message, StringComparison.Ordinal);
     }
 
     [Fact]

@@ -1,6 +1,7 @@
 using System.Net;
 using System.Net.Sockets;
 using Aurigraph.Live.Network;
+using Aurigraph.Live.Tests.Endpoints;
 using Aurigraph.Node.Ports;
 using Aurigraph.Units;
 
@@ -125,9 +126,12 @@ public sealed class HandshakeTests
     [Fact]
     public async Task A_silent_connection_is_closed_after_the_timeout()
     {
-        await using var pair = new Pair(o => o with { HandshakeTimeout = TimeSpan.FromMilliseconds(100) });
+        var clock = new ManualClock();
+        await using var pair = new Pair(o => o with { Time = clock });
         using Socket socket = RawSocket.Connect(pair.NetworkB);
         await socket.SendAsync(new byte[] { 0x41, 0x55 });
+        await Wait.UntilAsync(() => clock.HasTimerIn(pair.OptionsB.HandshakeTimeout), "the listener waits for the greeting");
+        clock.Advance(pair.OptionsB.HandshakeTimeout);
         Assert.True(await RawSocket.EndsAsync(socket));
         await Wait.UntilAsync(() => pair.NetworkB.Counts is { UnknownConnections: 0 } counts &&
             counts.Refusals.ContainsKey(RefusalKind.Silence), "it is counted");

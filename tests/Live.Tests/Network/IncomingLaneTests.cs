@@ -57,7 +57,7 @@ public sealed class IncomingLaneTests
     public async Task What_was_delivered_does_not_count_as_under_way_although_its_credit_is_still_owed()
     {
         await using var pair = new Pair(o => o with { Window = new ByteCount(1_000_000_000) });
-        await pair.ConnectedAsync(TrafficClass.Bulk);
+        await pair.ConnectedAsync();
 
         pair.Send(1, TrafficClass.Bulk, body: 1_000_000);
 

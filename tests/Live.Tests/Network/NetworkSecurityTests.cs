@@ -91,7 +91,13 @@ public sealed class NetworkSecurityTests : IDisposable
         using X509Certificate2 authority = Authority("authority");
         await using var pair = new Pair(o => o with { Security = Loaded(authority, o.Self.ToString()) }, clients: new Silent());
         using NetworkSecurity mine = Loaded(authority, "driver");
-        var options = new ClientOptions { Cluster = "test", ScenarioDigest = new byte[32], Security = mine };
+        var options = new ClientOptions
+        {
+            Cluster = "test",
+            ScenarioDigest = new byte[32],
+            Security = mine,
+            HandshakeTimeout = Stuck.After,
+        };
         using (ClientConnection connection = await ClientConnection.ConnectAsync(pair.NetworkB.EndPoint, Pair.B, options, new Silent()))
             Assert.Equal(Pair.B, connection.Node);
         using X509Certificate2 other = Authority("other");

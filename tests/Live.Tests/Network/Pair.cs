@@ -54,6 +54,8 @@ internal sealed class Pair : IAsyncDisposable
         Cluster = "test",
         ScenarioDigest = new byte[32],
         Incarnation = 1,
+        HandshakeTimeout = Stuck.After,
+        ElectionTimeout = Stuck.After,
         BackOffMin = TimeSpan.FromMilliseconds(5),
         BackOffMax = TimeSpan.FromMilliseconds(50),
     };
@@ -61,13 +63,17 @@ internal sealed class Pair : IAsyncDisposable
     public SendResult Send(long number, TrafficClass trafficClass = TrafficClass.Control, int body = 0) =>
         NetworkA.Send(B, Inbox.Message(number, body), trafficClass);
 
-    public Task ConnectedAsync(TrafficClass trafficClass = TrafficClass.Control)
+    /// <summary>Waits until both sides have finished the handshakes of both lanes from the first node to the second.</summary>
+    public Task ConnectedAsync()
     {
         NetworkA.Connect(B);
-        return Wait.UntilAsync(() => NetworkA.IsConnected(B, trafficClass), "the lane is up");
+        return Wait.UntilAsync(
+            () => NetworkA.IsConnected(B, TrafficClass.Control) && NetworkA.IsConnected(B, TrafficClass.Bulk)
+                && NetworkB.Counts.KnownConnections == 2,
+            "the lanes are up");
     }
 
-    /// <summary>Restarts the second node at the same address.</summary>
+    /// <summary>Restarts the second node at the same address. Its port must be a reserved one, or another socket may take it.</summary>
     public async Task RestartBAsync()
     {
         int port = NetworkB.EndPoint.Port;

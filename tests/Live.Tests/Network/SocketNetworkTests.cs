@@ -1,11 +1,14 @@
+using System.Net;
 using Aurigraph.Live.Network;
 using Aurigraph.Node.Ports;
 using Aurigraph.Node.Wire;
 using Aurigraph.Ordering.Batches;
+using Aurigraph.Testbed.Sessions;
 using Aurigraph.Units;
 
 namespace Aurigraph.Live.Tests.Network;
 
+[Collection(SerialCollection.Name)]
 public sealed class SocketNetworkTests
 {
     [Fact]
@@ -42,7 +45,8 @@ public sealed class SocketNetworkTests
     [Fact]
     public async Task A_restarted_peer_is_reconnected()
     {
-        await using var pair = new Pair();
+        var address = new IPEndPoint(IPAddress.Loopback, FreePorts.Find(1)!.Value);
+        await using var pair = new Pair(null, o => o with { Listen = address });
         pair.Send(1);
         await Wait.UntilAsync(() => pair.InboxB.Count == 1, "the first message arrived");
         await pair.RestartBAsync();
@@ -58,10 +62,15 @@ public sealed class SocketNetworkTests
     public async Task The_buffer_of_an_absent_peer_stays_bounded_and_drops_old_messages()
     {
         await using var pair = new Pair(o => o with { PeerBuffer = new ByteCount(10_000) });
-        pair.NetworkA.SetAddress(Pair.B, new System.Net.IPEndPoint(System.Net.IPAddress.Loopback, 1));
-        for (int i = 0; i < 2000; i++)
-            pair.Send(i);
-        Assert.InRange(pair.NetworkA.Counts.Lanes.Sum(l => l.QueuedBytes), 0, 10_000);
+        using var absent = new ClosedPort();
+        pair.NetworkA.SetAddress(Pair.B, absent.Address);
+        // Each failed attempt empties the buffer, so no number of messages is sure to fill it.
+        for (int sent = 0, refused = 0; refused < 1_000; sent++)
+        {
+            refused += pair.Send(sent) == SendResult.Full ? 1 : 0;
+            Assert.InRange(pair.NetworkA.Counts.Lanes.Sum(l => l.QueuedBytes), 0, 10_000);
+            Assert.True(sent < 1_000_000, "The sender is never refused.");
+        }
         await Wait.UntilAsync(() => pair.NetworkA.Counts.Lanes is var lanes && lanes.Sum(l => l.QueuedBytes) == 0 &&
             lanes.Sum(l => l.LostBytes) > 0, "a failed attempt drops waiting messages");
         Assert.Empty(pair.InboxA.Drains);

@@ -3,7 +3,7 @@ namespace Aurigraph.Live.Tests.Network;
 /// <summary>Waits for a condition, with a deadline.</summary>
 internal static class Wait
 {
-    public static readonly TimeSpan Deadline = TimeSpan.FromSeconds(20);
+    public static readonly TimeSpan Deadline = Stuck.After;
 
     public static async Task UntilAsync(Func<bool> condition, string what)
     {

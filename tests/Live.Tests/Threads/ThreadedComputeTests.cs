@@ -12,7 +12,7 @@ public sealed class ThreadedComputeTests
         var applied = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
         var wasOvertaken = new TaskCompletionSource<bool>(TaskCreationOptions.RunContinuationsAsynchronously);
         using var compute = new ThreadedCompute(threads: 1, wasOvertaken.SetException);
-        void Check(int part, int parts) => wasOvertaken.SetResult(applied.Task.Wait(TimeSpan.FromSeconds(30), CancellationToken.None));
+        void Check(int part, int parts) => wasOvertaken.SetResult(applied.Task.Wait(Stuck.After, CancellationToken.None));
 
         compute.Run(new ComputeJob(ComputeKind.VerifySignatures, 1, 1, 1, Check) { IsAdmission = true }, ActorRefs.Nobody, this);
         compute.Run(new ComputeJob(ComputeKind.Apply, 100_000, 1, 1, (_, _) => applied.SetResult()), ActorRefs.Nobody, this);

@@ -26,7 +26,7 @@ public class WorkQueueTests
         for (int i = 1; i <= 3; i++)
             queue.Add(i);
 
-        int[] taken = await Task.WhenAll(takers).WaitAsync(TimeSpan.FromSeconds(20));
+        int[] taken = await Task.WhenAll(takers).WaitAsync(Stuck.After);
         Assert.Equal([1, 2, 3], taken.Order());
     }
 
@@ -40,7 +40,7 @@ public class WorkQueueTests
 
         Assert.True(queue.TryTake(out int work));
         Assert.Equal(7, work);
-        Assert.False(await Task.Run(() => queue.TryTake(out _)).WaitAsync(TimeSpan.FromSeconds(20)));
+        Assert.False(await Task.Run(() => queue.TryTake(out _)).WaitAsync(Stuck.After));
     }
 
     [Fact]
@@ -57,7 +57,7 @@ public class WorkQueueTests
         for (int round = 0; round < 100; round++)
         {
             queue.Add(1, 2, 3, 4);
-            Assert.True(together.SignalAndWait(TimeSpan.FromMinutes(1)));
+            Assert.True(together.SignalAndWait(Stuck.After));
         }
 
         queue.Complete();

@@ -32,6 +32,6 @@ public class WarmUpTests
 
         Assert.False(warm.IsCompleted);
         await limit.CancelAsync();
-        await warm.WaitAsync(TimeSpan.FromMinutes(1));
+        await warm.WaitAsync(Stuck.After);
     }
 }

@@ -5,12 +5,15 @@ using System.Net.Http.Headers;
 namespace Aurigraph.Live.Tracing;
 
 /// <summary>Carries the requests of the SDK's exporter, and keeps what became of the last one. For one request at a time.</summary>
+/// <param name="time">Clock for the timeout of a request.</param>
 /// <param name="abandon">Ends all requests.</param>
-internal sealed class ReplyReader(CancellationToken abandon)
+internal sealed class ReplyReader(TimeProvider time, CancellationToken abandon)
     : DelegatingHandler(new SocketsHttpHandler { AllowAutoRedirect = false, UseProxy = false })
 {
     /// <summary>The rest of a longer body is not read.</summary>
     private const int BodyBytesMax = 4_096;
+
+    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(5);
 
     private CollectorReply? _last;
 
@@ -24,11 +27,12 @@ internal sealed class ReplyReader(CancellationToken abandon)
     /// <inheritdoc/>
     protected override async Task<HttpResponseMessage> SendAsync(HttpRequestMessage request, CancellationToken cancellationToken)
     {
-        using var either = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken, abandon);
+        using var expiry = new CancellationTokenSource(Patience, time);
+        using var ends = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken, abandon, expiry.Token);
         try
         {
-            using HttpResponseMessage response = await base.SendAsync(request, either.Token).ConfigureAwait(false);
-            _last = await ReadAsync(response, either.Token).ConfigureAwait(false);
+            using HttpResponseMessage response = await base.SendAsync(request, ends.Token).ConfigureAwait(false);
+            _last = await ReadAsync(response, ends.Token).ConfigureAwait(false);
             return new HttpResponseMessage(response.StatusCode);
         }
         catch (Exception e) when (e is HttpRequestException or IOException or OperationCanceledException)

@@ -18,22 +18,21 @@ internal sealed class SpanCollector : IDisposable
     /// <summary>Requests with the same spans, if the collector is busy each time.</summary>
     public const int AttemptsMax = 5;
 
-    private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(5);
-
     private readonly SpanActivities _activities = new();
     private readonly ReplyReader _replies;
     private readonly HttpClient _client;
     private readonly OtlpTraceExporter _exporter;
     private readonly TracerProvider _provider;
+    private readonly TimeProvider _time;
     private readonly CancellationToken _abandon;
 
     /// <summary>Prepares the requests of a node. <paramref name="abandon"/> ends all requests and pauses.</summary>
-    public SpanCollector(NodeAddress port, NodeId node, string cluster, string version, CancellationToken abandon)
+    public SpanCollector(NodeAddress port, NodeId node, string cluster, string version, TimeProvider time, CancellationToken abandon)
     {
         Address = new UriBuilder(Uri.UriSchemeHttp, port.Host, port.Port, "/v1/traces").Uri;
-        _abandon = abandon;
-        _replies = new ReplyReader(abandon);
-        _client = new HttpClient(_replies) { Timeout = Timeout };
+        (_time, _abandon) = (time, abandon);
+        _replies = new ReplyReader(time, abandon);
+        _client = new HttpClient(_replies) { Timeout = Timeout.InfiniteTimeSpan }; // The reader keeps the time.
         // The variables OTEL_* are meant for the collector of `--otlp`. Its credentials, above all, must not go to Jaeger.
         _exporter = new OtlpTraceExporter(new OtlpExporterOptions
         {
@@ -67,8 +66,9 @@ internal sealed class SpanCollector : IDisposable
             if (!reply.IsBusy)
                 return reply;
             // The last attempt has its pause too, so that the next spans do not come sooner than the collector asked.
-            bool isAbandoned = _abandon.WaitHandle.WaitOne(reply.PauseAfter(attempt));
-            if (isAbandoned || attempt == AttemptsMax)
+            Task.Delay(reply.PauseAfter(attempt), _time, _abandon)
+                .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing).GetAwaiter().GetResult();
+            if (_abandon.IsCancellationRequested || attempt == AttemptsMax)
                 return reply;
         }
     }

@@ -17,7 +17,7 @@ internal sealed class SpanExport : BaseExporter<BatchSpan>, IAsyncDisposable
     private const int IntervalMs = 1_000;
     private const int StopTimeoutMs = 1_000;
 
-    private readonly CancellationTokenSource _abandon = new();
+    private readonly CancellationTokenSource _abandon;
     private readonly SpanCollector _collector;
     private readonly SpanQueue _queue;
     private readonly ILogger _log;
@@ -38,10 +38,13 @@ internal sealed class SpanExport : BaseExporter<BatchSpan>, IAsyncDisposable
     /// <param name="version">Version of the program.</param>
     /// <param name="log">Gets a line when the export begins to fail, when it works again, when the collector first rejects some spans,
     /// and when the queue first overflows.</param>
-    public SpanExport(NodeAddress collector, NodeId node, string cluster, string version, ILogger log)
+    /// <param name="time">Clock for timeouts and pauses; null for the real one.</param>
+    public SpanExport(NodeAddress collector, NodeId node, string cluster, string version, ILogger log, TimeProvider? time = null)
     {
+        time ??= TimeProvider.System;
         _log = log;
-        _collector = new SpanCollector(collector, node, cluster, version, _abandon.Token);
+        _abandon = new CancellationTokenSource(Timeout.InfiniteTimeSpan, time);
+        _collector = new SpanCollector(collector, node, cluster, version, time, _abandon.Token);
         _queue = new SpanQueue(this);
     }
 

@@ -277,7 +277,7 @@ public sealed class GrpcEndpointTests : IAsyncLifetime, IDisposable
     [Fact]
     public async Task Calls_beyond_the_limit_are_refused_and_a_node_that_stops_ends_its_streams()
     {
-        await StartAsync(new EndpointSettings { ConcurrentConnectionsMax = 1, CloseTimeout = TimeSpan.FromSeconds(20) });
+        await StartAsync(new EndpointSettings { ConcurrentConnectionsMax = 1, CloseTimeout = Stuck.After });
         using AsyncDuplexStreamingCall<SubmitRequest, SubmitResult> stream = Calls.SubmitStream(deadline: Deadline);
         await stream.RequestStream.WriteAsync(Transfer(1));
         Assert.True(await stream.ResponseStream.MoveNext());
@@ -311,6 +311,12 @@ public sealed class GrpcEndpointTests : IAsyncLifetime, IDisposable
     [Fact]
     public async Task A_silent_stream_is_ended()
     {
+        // The limit also applies to a new connection, so the code that opens one must not wait for the compiler.
+        await using (NodeEndpoints other = await NodeEndpoints.StartAsync(_view, PatientSettings.Of(null) with { GrpcPort = 0 }))
+        {
+            using GrpcClient first = new(other.GrpcPort!.Value);
+            await first.Calls.SubmitAsync(Transfer(1));
+        }
         await StartAsync(new EndpointSettings { KeepAliveTimeout = TimeSpan.FromSeconds(2) });
         using AsyncDuplexStreamingCall<SubmitRequest, SubmitResult> stream = Calls.SubmitStream(deadline: Deadline);
         Assert.Contains("silent for 2 s", (await FailsAsync(StatusCode.DeadlineExceeded, stream.ResponseStream.MoveNext())).Status.Detail);
@@ -382,7 +388,7 @@ public sealed class GrpcEndpointTests : IAsyncLifetime, IDisposable
 
     private static async Task UntilAsync(Func<Task<bool>> condition)
     {
-        using CancellationTokenSource deadline = new(TimeSpan.FromMinutes(1));
+        using CancellationTokenSource deadline = new(Stuck.After);
         using PeriodicTimer pause = new(TimeSpan.FromMilliseconds(20));
         while (!await condition())
             await pause.WaitForNextTickAsync(deadline.Token);
@@ -394,7 +400,7 @@ public sealed class GrpcEndpointTests : IAsyncLifetime, IDisposable
 
     private async Task StartAsync(EndpointSettings? settings = null)
     {
-        _node = await NodeEndpoints.StartAsync(_view, (settings ?? new EndpointSettings()) with { GrpcPort = 0 });
+        _node = await NodeEndpoints.StartAsync(_view, PatientSettings.Of(settings) with { GrpcPort = 0 });
         _client = new GrpcClient(_node.GrpcPort!.Value);
         _http.BaseAddress = _node.Address;
     }

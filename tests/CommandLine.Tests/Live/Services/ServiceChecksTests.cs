@@ -1,10 +1,11 @@
-using System.Diagnostics;
 using System.Net;
 using System.Net.Sockets;
 using Aurigraph.CommandLine.Tests.Running;
 using Aurigraph.Experiment;
 using Aurigraph.Live.Export;
 using Aurigraph.Live.Nodes;
+using Aurigraph.Live.Services;
+using Aurigraph.Live.Tests.Endpoints;
 using Aurigraph.Scenarios;
 using Aurigraph.Testbed.Sessions;
 using Aurigraph.Units;
@@ -19,33 +20,51 @@ public sealed class ServiceChecksTests
 {
     private const string Wrong = "not-the-password";
 
+    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(10);
+
     [Fact]
     public async Task Each_service_that_is_not_there_is_named_with_key_address_and_remedy()
     {
-        using Socket postgres = Closed(), redis = Closed(), jaeger = Closed();
+        using ClosedPort postgres = new(), redis = new(), jaeger = new();
 
-        IReadOnlyList<string> problems = await CheckAsync($"live.postgres.at={postgres.LocalEndPoint}",
-            $"live.redis.at={redis.LocalEndPoint}", $"live.jaeger.at={jaeger.LocalEndPoint}");
+        IReadOnlyList<string> problems = await CheckAsync($"live.postgres.at={postgres.Address}",
+            $"live.redis.at={redis.Address}", $"live.jaeger.at={jaeger.Address}");
 
         Assert.Collection(problems,
-            p => Assert.Matches($@"^live.postgres: PostgreSQL at {postgres.LocalEndPoint} does not answer \(.+\); start it, or", p),
-            p => Assert.Matches($@"^live.redis: Redis at {redis.LocalEndPoint} does not answer \(.+\); start it, or", p),
-            p => Assert.Matches($@"^live.jaeger: Jaeger at {jaeger.LocalEndPoint} does not answer \(.+\); start it, or", p));
+            p => Assert.Matches($@"^live.postgres: PostgreSQL at {postgres.Address} does not answer \(.+\); start it, or", p),
+            p => Assert.Matches($@"^live.redis: Redis at {redis.Address} does not answer \(.+\); start it, or", p),
+            p => Assert.Matches($@"^live.jaeger: Jaeger at {jaeger.Address} does not answer \(.+\); start it, or", p));
         Assert.Empty(await CheckAsync());
     }
 
     [Fact]
     public async Task Servers_that_hang_do_not_hold_up_the_check()
     {
-        using Socket postgres = Closed(), redis = Closed(), jaeger = Closed();
-        Array.ForEach([postgres, redis, jaeger], s => s.Listen());
-        var waited = Stopwatch.StartNew();
+        using TcpListener postgres = new(IPAddress.Loopback, 0), redis = new(IPAddress.Loopback, 0), jaeger = new(IPAddress.Loopback, 0);
+        Array.ForEach([postgres, redis, jaeger], server => server.Start());
+        ManualClock clock = new();
 
-        IReadOnlyList<string> problems = await CheckAsync($"live.postgres.at={postgres.LocalEndPoint}",
-            $"live.redis.at={redis.LocalEndPoint}", $"live.jaeger.at={jaeger.LocalEndPoint}");
+        Task<IReadOnlyList<string>> check =
+            CheckAsync(clock, $"live.postgres.at={postgres.LocalEndpoint}", $"live.redis.at={redis.LocalEndpoint}");
+        Assert.True(clock.HasTimerIn(Patience));
+        await Eventually.HoldsAsync(() => postgres.Pending() && redis.Pending(), () => "both servers are asked at once");
+        clock.Advance(Patience);
 
-        Assert.Equal(["live.postgres", "live.redis"], problems.Select(p => p.Split(':')[0]));
-        Assert.InRange(waited.Elapsed.TotalSeconds, 0, 14);
+        Assert.Equal(["live.postgres", "live.redis"], (await check.WaitAsync(Stuck.After)).Select(p => p.Split(':')[0]));
+        Assert.Empty(await CheckAsync($"live.jaeger.at={jaeger.LocalEndpoint}"));
+    }
+
+    [Fact]
+    public async Task A_client_library_that_never_returns_is_given_up_after_ten_seconds()
+    {
+        ManualClock clock = new();
+        Service service = new("redis", "Redis", new NodeAddress("cache", 6379));
+
+        Task<string?> check = ServiceChecks.AskAsync(service, _ => new TaskCompletionSource().Task, clock, CancellationToken.None);
+        Assert.True(clock.HasTimerIn(Patience));
+        clock.Advance(Patience);
+
+        Assert.Contains("does not answer (no reply within 10 s)", await check.WaitAsync(Stuck.After), StringComparison.Ordinal);
     }
 
     [Requires(Need.Postgres)]
@@ -96,9 +115,9 @@ public sealed class ServiceChecksTests
     [Fact]
     public async Task A_node_starts_while_services_are_down_and_loads_only_the_libraries_that_it_uses()
     {
-        using Socket postgres = Closed(), redis = Closed(), jaeger = Closed();
-        await using var network = new ServedNetwork($"live.postgres={{ at: '{postgres.LocalEndPoint}', password: relative.txt }}",
-            $"live.redis.at={redis.LocalEndPoint}", $"live.jaeger.at={jaeger.LocalEndPoint}");
+        using ClosedPort postgres = new(), redis = new(), jaeger = new();
+        await using var network = new ServedNetwork($"live.postgres={{ at: '{postgres.Address}', password: relative.txt }}",
+            $"live.redis.at={redis.Address}", $"live.jaeger.at={jaeger.Address}");
         await File.WriteAllTextAsync(Path.Combine(network.Folder, "relative.txt"), Wrong);
 
         foreach ((NodeId node, string product, string[] libraries) in ((NodeId, string, string[])[])
@@ -118,8 +137,8 @@ public sealed class ServiceChecksTests
     [Fact]
     public async Task A_node_refuses_to_start_without_its_password_file()
     {
-        using Socket redis = Closed();
-        await using var network = new ServedNetwork($"live.redis={{ at: '{redis.LocalEndPoint}', password: missing.txt }}");
+        using ClosedPort redis = new();
+        await using var network = new ServedNetwork($"live.redis={{ at: '{redis.Address}', password: missing.txt }}");
         using CommandProcess process = network.StartProcess(ServedNetwork.First);
 
         Assert.Matches("live.redis: Redis at .* cannot read missing.txt .*correct `live.redis.password`",
@@ -142,20 +161,16 @@ public sealed class ServiceChecksTests
         }
     }
 
-    private static Task<IReadOnlyList<string>> CheckAsync(params string[] settings)
+    /// <summary>Checks with a clock that stands still, so that a busy machine is not taken for a server that hangs.</summary>
+    private static Task<IReadOnlyList<string>> CheckAsync(params string[] settings) =>
+        CheckAsync(new ManualClock(), settings).WaitAsync(Stuck.After);
+
+    private static Task<IReadOnlyList<string>> CheckAsync(ManualClock clock, params string[] settings)
     {
         ScenarioReading reading = ScenarioReader.ReadText(ServedNetwork.Scenario, "served.yaml", settings);
         Assert.Empty(reading.Errors);
         ExperimentDefinition experiment = reading.Experiment!;
-        return ServiceChecks.UnansweredAsync(
-            experiment, experiment.Live.Services, [.. experiment.Deployment.AllNodes], CancellationToken.None);
-    }
-
-    /// <summary>A port of this test, on which nothing listens.</summary>
-    private static Socket Closed()
-    {
-        var socket = new Socket(AddressFamily.InterNetwork, SocketType.Stream, ProtocolType.Tcp);
-        socket.Bind(new IPEndPoint(IPAddress.Loopback, 0));
-        return socket;
+        return ServiceChecks.AskAllAsync(
+            experiment, experiment.Live.Services, [.. experiment.Deployment.AllNodes], clock, CancellationToken.None);
     }
 }

@@ -1,5 +1,7 @@
 using System.Collections.Concurrent;
 using System.Text;
+using Aurigraph.CommandLine.Tests.Live.Services;
+using Aurigraph.Live.Tests.Endpoints;
 using Aurigraph.Live.Tracing;
 using Aurigraph.Ordering.Batches;
 using Aurigraph.Units;
@@ -21,12 +23,13 @@ public sealed class SpanExportTests : IDisposable
     private readonly ConcurrentQueue<List<SentSpan>> _requests = new();
     private readonly SemaphoreSlim _answered = new(0);
     private readonly KeptLog _log = new();
+    private readonly ManualClock _clock = new();
 
     [Fact]
     public async Task Each_node_of_a_process_sends_its_own_spans_with_the_ids_that_all_nodes_derive()
     {
         await using SpanReceiver collector = await CollectorAsync(_ => Task.CompletedTask);
-        await using (SpanExport origin = Export(collector), slim = new(collector.Address, NodeId.Slim(1), "lab", "1.2", _log))
+        await using (SpanExport origin = Export(collector), slim = new(collector.Address, NodeId.Slim(1), "lab", "1.2", _log, _clock))
         {
             origin.Add(Apply with { Name = BatchSpan.Root, Transaction = "abc" });
             slim.Add(Apply with { Index = new LogIndex(9) });
@@ -114,7 +117,10 @@ public sealed class SpanExportTests : IDisposable
 
         export.Add(Apply);
         await RequestsAsync(requests);
-        await export.DisposeAsync();
+        await Eventually.HoldsAsync(() => export.Dropped > 0 || _clock.HasTimerIn(TimeSpan.FromMinutes(1)), () => "the reply is read");
+        Task stopping = export.DisposeAsync().AsTask();
+        _clock.Advance(TimeSpan.FromSeconds(1));
+        await stopping.WaitAsync(Stuck.After);
 
         Assert.Equal((requests, 1), (_requests.Count, export.Dropped));
         Assert.Contains($"it answers with status {status}", Assert.Single(_log.Lines), StringComparison.Ordinal);
@@ -155,7 +161,7 @@ public sealed class SpanExportTests : IDisposable
         return bytes;
     }
 
-    private SpanExport Export(SpanReceiver collector) => new(collector.Address, Origin, "lab", "1.2", _log);
+    private SpanExport Export(SpanReceiver collector) => new(collector.Address, Origin, "lab", "1.2", _log, _clock);
 
     private Task<SpanReceiver> CollectorAsync(Func<HttpResponse, Task> answer) => SpanReceiver.StartAsync(async (spans, response) =>
     {
@@ -168,7 +174,7 @@ public sealed class SpanExportTests : IDisposable
     private async Task RequestsAsync(int count)
     {
         for (int i = 0; i < count; i++)
-            Assert.True(await _answered.WaitAsync(TimeSpan.FromMinutes(1)), $"Request {i + 1} of {count} did not come.");
+            Assert.True(await _answered.WaitAsync(Stuck.After), $"Request {i + 1} of {count} did not come.");
     }
 
     private sealed class KeptLog : ILogger

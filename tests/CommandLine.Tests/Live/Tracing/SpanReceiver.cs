@@ -14,7 +14,9 @@ internal sealed class SpanReceiver(WebApplication server) : IAsyncDisposable
 
     public static async Task<SpanReceiver> StartAsync(Func<List<SentSpan>, HttpResponse, Task> answer, int port = 0)
     {
-        WebApplicationBuilder builder = WebApplication.CreateEmptyBuilder(new WebApplicationOptions());
+        // Other tests move this process into folders that they then delete.
+        WebApplicationBuilder builder =
+            WebApplication.CreateEmptyBuilder(new WebApplicationOptions { ContentRootPath = AppContext.BaseDirectory });
         builder.WebHost.UseKestrelCore().ConfigureKestrel(k => k.Listen(IPAddress.Loopback, port));
         builder.Services.AddRoutingCore();
         WebApplication server = builder.Build();

@@ -1,8 +1,9 @@
-using System.Diagnostics;
 using System.Net;
 using System.Net.Sockets;
 using System.Text.Json.Nodes;
+using Aurigraph.CommandLine.Tests.Live.Services;
 using Aurigraph.Experiment;
+using Aurigraph.Live.Tests.Endpoints;
 using Aurigraph.Live.Tracing;
 using Aurigraph.Node.Events;
 using Aurigraph.Ordering.Batches;
@@ -66,7 +67,7 @@ public sealed class TracingTests
             return hangs ? collector.Pending() : nodes.Log.Any(IsComplaint);
         }, "spans have been sent");
         await nodes.FinalizeAsync(Origin, new { fromAddress = 7, toAddress = 8, amount = 1, nonce = ++nonce });
-        await nodes.StopAsync(Origin).WaitAsync(TimeSpan.FromMinutes(1));
+        await nodes.StopAsync(Origin).WaitAsync(Stuck.After);
 
         Assert.Contains(cause, Assert.Single(nodes.Log, IsComplaint));
 
@@ -78,21 +79,38 @@ public sealed class TracingTests
     {
         using TcpListener collector = new(IPAddress.Loopback, 0);
         collector.Start();
+        ManualClock clock = new();
         SpanExport export = new(
-            new NodeAddress("127.0.0.1", ((IPEndPoint)collector.LocalEndpoint).Port), Origin, "lab", "0", NullLogger.Instance);
+            new NodeAddress("127.0.0.1", ((IPEndPoint)collector.LocalEndpoint).Port), Origin, "lab", "0", NullLogger.Instance, clock);
         BatchSpan span = new("apply", Batch(1), default, default);
         export.Add(span);
-        using TcpClient hanging = await collector.AcceptTcpClientAsync().WaitAsync(TimeSpan.FromMinutes(1));
+        using TcpClient hanging = await collector.AcceptTcpClientAsync().WaitAsync(Stuck.After);
 
         for (int i = 0; i < 5_000; i++)
             export.Add(span);
         Assert.InRange(export.Dropped, 4_000, 4_001);
-        var stopping = Stopwatch.StartNew();
-        await export.DisposeAsync();
+        Task stopping = export.DisposeAsync().AsTask();
+        clock.Advance(TimeSpan.FromSeconds(1)); // The request's own timeout is not reached.
 
-        // Waiting for this request and the last one would take 10 s.
-        Assert.InRange(stopping.Elapsed.TotalSeconds, 0, 8);
+        await stopping.WaitAsync(Stuck.After);
         Assert.Equal(5_001, export.Dropped);
+    }
+
+    [Fact]
+    public async Task A_request_that_hangs_is_given_up_after_five_seconds()
+    {
+        using TcpListener collector = new(IPAddress.Loopback, 0);
+        collector.Start();
+        ManualClock clock = new();
+        await using SpanExport export = new(
+            new NodeAddress("127.0.0.1", ((IPEndPoint)collector.LocalEndpoint).Port), Origin, "lab", "0", NullLogger.Instance, clock);
+        export.Add(new BatchSpan("apply", Batch(1), default, default));
+        using TcpClient hanging = await collector.AcceptTcpClientAsync().WaitAsync(Stuck.After);
+        Assert.Equal(0, export.Dropped);
+
+        clock.Advance(TimeSpan.FromSeconds(5));
+
+        await Eventually.HoldsAsync(() => export.Dropped == 1, () => "the span is dropped");
     }
 
     [Fact]

@@ -136,6 +136,6 @@ public sealed partial class MetricsTests
         RegexOptions.NonBacktracking | RegexOptions.ExplicitCapture)]
     private static partial Regex Value();
 
-    [GeneratedRegex("(?<=seconds)_(bucket|sum|count)$", RegexOptions.ExplicitCapture, 1_000)]
+    [GeneratedRegex("(?<=seconds)_(bucket|sum|count)$", RegexOptions.ExplicitCapture, Timeout.Infinite)]
     private static partial Regex Suffix();
 }

@@ -4,6 +4,7 @@ using System.Text.Json.Nodes;
 using Aurigraph.Live.Endpoints;
 using Aurigraph.Live.Endpoints.Network;
 using Aurigraph.Live.Nodes;
+using Aurigraph.Live.Tests.Network;
 using Aurigraph.Units;
 
 namespace Aurigraph.Live.Tests.Endpoints.Network;
@@ -11,7 +12,6 @@ namespace Aurigraph.Live.Tests.Endpoints.Network;
 public sealed class ConsensusTests
 {
     private static readonly NodeId First = NodeId.Validator(1), Second = NodeId.Validator(2), Third = NodeId.Validator(3);
-    private static readonly EndpointSettings Patient = new() { PeerTimeout = TimeSpan.FromSeconds(60) };
     private static readonly NodeReading Follower = FakeNodeView.Blank with { State = "follower", CommitIndex = 18, AppliedIndex = 17 };
 
     [Fact]
@@ -30,7 +30,7 @@ public sealed class ConsensusTests
     {
         await using RunningEndpoints second = await StartAsync(Second, Follower);
         await using RunningEndpoints third = await StartAsync(Third, Follower with { CommitIndex = 16 });
-        await using RunningEndpoints first = await RunningEndpoints.StartAsync(Patient);
+        await using RunningEndpoints first = await RunningEndpoints.StartAsync();
         Name(first, (First, "unused:1"), (Second, second.Address.ToString()), (Third, $"127.0.0.1:{third.Port}"));
 
         JsonNode nodes = (await first.GetAsync("/api/v11/consensus/nodes")).Body;
@@ -64,9 +64,10 @@ public sealed class ConsensusTests
     [Fact]
     public async Task A_node_without_a_valid_answer_is_listed_with_the_reason()
     {
+        using ClosedPort closed = new();
         await using RunningEndpoints impostor = await StartAsync(NodeId.Validator(9), Follower);
-        await using RunningEndpoints first = await RunningEndpoints.StartAsync(Patient);
-        Name(first, (First, "unused:1"), (Second, impostor.Address.ToString()), (Third, $"127.0.0.1:{UnusedPort()}"),
+        await using RunningEndpoints first = await RunningEndpoints.StartAsync();
+        Name(first, (First, "unused:1"), (Second, impostor.Address.ToString()), (Third, closed.Address.ToString()),
             (NodeId.Validator(4), "not an address"));
 
         JsonNode nodes = (await first.GetAsync("/api/v11/consensus/nodes")).Body;
@@ -80,7 +81,7 @@ public sealed class ConsensusTests
     {
         await using RunningEndpoints second = await StartAsync(Second, Follower);
         second.View.Reading = () => throw new InvalidOperationException("broken");
-        await using RunningEndpoints first = await RunningEndpoints.StartAsync(Patient);
+        await using RunningEndpoints first = await RunningEndpoints.StartAsync();
         Name(first, (First, "unused:1"), (Second, second.Address.ToString()));
 
         JsonNode nodes = (await first.GetAsync("/api/v11/consensus/nodes")).Body;
@@ -94,13 +95,23 @@ public sealed class ConsensusTests
         mute.Start();
         FakeNodeView view = new(First);
         view.Identity = view.Identity with { Nodes = [(First, "unused:1"), (Second, mute.LocalEndpoint.ToString()!)] };
-        using EndpointContext context = new(view, new EndpointSettings { PeerTimeout = TimeSpan.FromMilliseconds(200) });
+        ManualClock clock = new();
+        using EndpointContext context = new(view, new EndpointSettings { Clock = clock });
 
         Task<IReadOnlyList<PeerAnswer>> one = context.Peers.AskAsync(CancellationToken.None);
         Task<IReadOnlyList<PeerAnswer>> other = context.Peers.AskAsync(CancellationToken.None);
 
+        await TimeOutAsync();
         Assert.Same(await one, await other);
-        Assert.NotSame(await one, await context.Peers.AskAsync(CancellationToken.None));
+        Task<IReadOnlyList<PeerAnswer>> later = context.Peers.AskAsync(CancellationToken.None);
+        await TimeOutAsync();
+        Assert.NotSame(await one, await later);
+
+        async Task TimeOutAsync()
+        {
+            await Wait.UntilAsync(() => clock.HasTimerIn(context.Settings.PeerTimeout), "a survey waits for the silent node");
+            clock.Advance(context.Settings.PeerTimeout);
+        }
     }
 
     [Theory]
@@ -134,11 +145,4 @@ public sealed class ConsensusTests
 
     private static void Name(RunningEndpoints node, params (NodeId, string)[] nodes) =>
         node.View.Identity = node.View.Identity with { Nodes = nodes };
-
-    private static int UnusedPort()
-    {
-        using TcpListener listener = new(IPAddress.Loopback, 0);
-        listener.Start();
-        return ((IPEndPoint)listener.LocalEndpoint).Port;
-    }
 }

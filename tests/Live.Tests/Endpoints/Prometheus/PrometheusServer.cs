@@ -1,19 +1,17 @@
 using System.Diagnostics;
 using System.Globalization;
-using System.Net;
 using System.Net.Http;
-using System.Net.Sockets;
 using System.Text;
 using System.Text.Json.Nodes;
+using Aurigraph.Testbed.Sessions;
 
 namespace Aurigraph.Live.Tests.Endpoints.Prometheus;
 
 /// <summary>A real Prometheus server that scrapes <c>/q/metrics</c> of nodes. Its temporary data folder is deleted with it.</summary>
 internal sealed class PrometheusServer : IAsyncDisposable
 {
-    private const int Attempts = 3;
     private const int OutputCharactersMax = 20_000;
-    private static readonly TimeSpan Deadline = TimeSpan.FromSeconds(60);
+    private static readonly TimeSpan Deadline = Stuck.After;
     private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(100);
 
     private readonly DirectoryInfo _folder;
@@ -24,7 +22,7 @@ internal sealed class PrometheusServer : IAsyncDisposable
     private PrometheusServer(DirectoryInfo folder, int port)
     {
         _folder = folder;
-        _client = new HttpClient { BaseAddress = new Uri($"http://127.0.0.1:{port}"), Timeout = TimeSpan.FromSeconds(10) };
+        _client = new HttpClient { BaseAddress = new Uri($"http://127.0.0.1:{port}"), Timeout = Stuck.After };
         _process =
             new Process
             {
@@ -51,29 +49,23 @@ internal sealed class PrometheusServer : IAsyncDisposable
     /// <param name="nodes">Addresses of the nodes' endpoints.</param>
     public static Task<PrometheusServer> StartAsync(params Uri[] nodes) => StartAsync(Configuration(nodes));
 
-    /// <summary>Starts a server and waits until it is ready. If another process takes the port in the meantime, it tries another
-    /// one.</summary>
+    /// <summary>Starts a server and waits until it is ready.</summary>
     /// <param name="configuration">The text of its configuration file.</param>
     /// <param name="fill">Writes past data into the data folder that it is given; null for none.</param>
     public static async Task<PrometheusServer> StartAsync(string configuration, Func<string, Task>? fill = null)
     {
-        for (int attempt = 1; ; attempt++)
-        {
-            DirectoryInfo folder = Directory.CreateTempSubdirectory("aurigraph-prometheus-");
-            await File.WriteAllTextAsync(ConfigurationIn(folder), configuration);
-            if (fill is not null)
-                await fill(Path.Combine(folder.FullName, "data"));
-            PrometheusServer server = new(folder, FreePort());
-            server._process.Start();
-            server._process.BeginOutputReadLine();
-            server._process.BeginErrorReadLine();
-            if (await server.IsReadyAsync())
-                return server;
-            string output = server.Output;
-            await server.DisposeAsync();
-            if (attempt == Attempts)
-                throw new InvalidOperationException($"Prometheus did not become ready in {Attempts} attempts. It said: {output}");
-        }
+        DirectoryInfo folder = Directory.CreateTempSubdirectory("aurigraph-prometheus-");
+        await File.WriteAllTextAsync(ConfigurationIn(folder), configuration);
+        if (fill is not null)
+            await fill(Path.Combine(folder.FullName, "data"));
+        PrometheusServer server = new(folder, FreePorts.Find(1)!.Value);
+        server._process.Start();
+        server._process.BeginOutputReadLine();
+        server._process.BeginErrorReadLine();
+        if (await server.IsReadyAsync())
+            return server;
+        await server.DisposeAsync();
+        throw new InvalidOperationException($"Prometheus did not become ready. It said: {server.Output}");
     }
 
     /// <summary>The current value of an expression; null when it has none. Throws when there are several values.</summary>
@@ -100,7 +92,7 @@ internal sealed class PrometheusServer : IAsyncDisposable
     }
 
     /// <summary>Polls until the value meets the condition.</summary>
-    /// <exception cref="TimeoutException">The condition was not met within a minute; the message has the last value.</exception>
+    /// <exception cref="TimeoutException">The condition was not met in time; the message has the last value.</exception>
     public async Task<double> WaitForAsync(string expression, Func<double, bool> isWanted)
     {
         long start = Stopwatch.GetTimestamp();
@@ -198,11 +190,4 @@ internal sealed class PrometheusServer : IAsyncDisposable
         """;
 
     private static string ConfigurationIn(DirectoryInfo folder) => Path.Combine(folder.FullName, "prometheus.yml");
-
-    private static int FreePort()
-    {
-        using TcpListener listener = new(IPAddress.Loopback, 0);
-        listener.Start();
-        return ((IPEndPoint)listener.LocalEndpoint).Port;
-    }
 }

@@ -17,11 +17,13 @@ public sealed class PrometheusTests
 
         Assert.Equal(1_234, await prometheus.WaitForAsync("sum(aurigraph_transactions_committed_total)", v => v >= 1_234));
 
-        Assert.Equal(2, await prometheus.QueryAsync("count(up == 1)"));
-        Assert.Equal(234, await prometheus.QueryAsync("aurigraph_transactions_committed_total{node=\"business-2\",role=\"business\"}"));
-        Assert.Equal(234, await prometheus.QueryAsync("aurigraph_finality_seconds_count{node=\"business-2\"}"));
-        double? median = await prometheus.QueryAsync("histogram_quantile(0.5, sum by (le) (aurigraph_finality_seconds_bucket))");
-        Assert.Equal(0.05, median!.Value, 9);   // all samples are below 0.1 s, and a histogram assumes an even spread
+        // A scrape that a busy machine delays by a second hides the values of its node until the next one.
+        await prometheus.WaitForAsync("count(up == 1)", v => v == 2);
+        await prometheus.WaitForAsync("aurigraph_transactions_committed_total{node=\"business-2\",role=\"business\"}", v => v == 234);
+        await prometheus.WaitForAsync("aurigraph_finality_seconds_count{node=\"business-2\"}", v => v == 234);
+        double median = await prometheus.WaitForAsync(
+            "histogram_quantile(0.5, sum by (le) (aurigraph_finality_seconds_bucket))", double.IsFinite);
+        Assert.Equal(0.05, median, 9);   // all samples are below 0.1 s, and a histogram assumes an even spread
     }
 
     [Requires("prometheus")]

@@ -10,7 +10,7 @@ namespace Aurigraph.Live.Tests.Endpoints.Telemetry;
 /// <summary>An OTLP collector that records all requests.</summary>
 internal sealed class OtlpReceiver : IAsyncDisposable
 {
-    private static readonly TimeSpan Deadline = TimeSpan.FromSeconds(60);
+    private static readonly TimeSpan Deadline = Stuck.After;
 
     private readonly WebApplication _server;
     private readonly Channel<(string Path, string Body)> _received = Channel.CreateBounded<(string, string)>(

@@ -1,5 +1,3 @@
-using System.Net;
-using System.Net.Sockets;
 using Aurigraph.Live.Network;
 
 namespace Aurigraph.Live.Tests.Network.Recovery;
@@ -10,9 +8,8 @@ public sealed class RedialTests
     public async Task A_lane_ends_its_pause_when_the_peer_calls()
     {
         await using var pair = new Pair(o => o with { BackOffMin = TimeSpan.FromHours(1), BackOffMax = TimeSpan.FromHours(1) });
-        using var refusing = new Socket(AddressFamily.InterNetwork, SocketType.Stream, ProtocolType.Tcp);
-        refusing.Bind(new IPEndPoint(IPAddress.Loopback, 0));
-        pair.NetworkA.SetAddress(Pair.B, refusing.LocalEndPoint!);
+        using var refusing = new ClosedPort();
+        pair.NetworkA.SetAddress(Pair.B, refusing.Address);
         pair.NetworkA.Connect(Pair.B);
         await Wait.UntilAsync(() => pair.Events.Count(e => e is PeerRefused) == 2, "both lanes are refused");
         pair.NetworkA.SetAddress(Pair.B, pair.NetworkB.EndPoint);

@@ -8,7 +8,7 @@ namespace Aurigraph.Live.Tests.Network.Shaping;
 
 public sealed class PathRulesTests
 {
-    private static readonly PathRule Normal = new(Pair.B, false, false, null, null, null, Bandwidth.Unlimited, Duration.FromSeconds(60));
+    private static readonly PathRule Normal = new(Pair.B, false, false, null, null, null, Bandwidth.Unlimited, Duration.FromSeconds(3_600));
 
     [Fact]
     public async Task Messages_sent_during_a_cut_are_lost_and_later_ones_arrive()
@@ -49,25 +49,26 @@ public sealed class PathRulesTests
         await using var pair = new Pair(o => o with { Rules = rules });
         await pair.ConnectedAsync();
         VirtualTime start = MonotonicClock.Instance.Now;
-        for (int i = 1; i <= 50; i++)
+        // So many latencies in a row would outlast the wait.
+        for (int i = 1; i <= 5_000; i++)
             pair.Send(i);
-        await Wait.UntilAsync(() => pair.InboxB.Count == 50, "all arrived");
-        // Fifty latencies in a row would take five seconds.
-        Assert.InRange((MonotonicClock.Instance.Now - start).Milliseconds, 100, 4_000);
-        Assert.Equal(Enumerable.Range(1, 50).Select(n => (long)n), pair.InboxB.Numbers(TrafficClass.Control));
+        await Wait.UntilAsync(() => pair.InboxB.Count == 5_000, "all arrived");
+        Assert.True(MonotonicClock.Instance.Now >= start + Duration.FromMilliseconds(100), "The messages came early.");
+        Assert.Equal(Enumerable.Range(1, 5_000).Select(n => (long)n), pair.InboxB.Numbers(TrafficClass.Control));
     }
 
     [Fact]
     public async Task A_bandwidth_limit_slows_a_connection_down_until_it_ends()
     {
         var rules = new PathRules();
-        rules.Set([Normal with { Bandwidth = new Bandwidth(1_000), Rest = Duration.FromMilliseconds(300) }]);
         await using var pair = new Pair(o => o with { Rules = rules });
-        await pair.ConnectedAsync(TrafficClass.Bulk);
+        await pair.ConnectedAsync();
         VirtualTime start = MonotonicClock.Instance.Now;
-        pair.Send(1, TrafficClass.Bulk, 100_000); // This would take 100 s.
+        rules.Set([Normal with { Bandwidth = new Bandwidth(40_000), Rest = Duration.FromSeconds(1) }]);
+        pair.Send(1, TrafficClass.Bulk, 9_000_000); // At that bandwidth, this would outlast the wait.
         await Wait.UntilAsync(() => pair.InboxB.Count == 1, "the message arrives when the limit has ended");
-        Assert.InRange((MonotonicClock.Instance.Now - start).Milliseconds, 0, 15_000);
+        // A connection may be ahead of its limit by one burst, which is 365 ms here.
+        Assert.True(MonotonicClock.Instance.Now >= start + Duration.FromMilliseconds(600), "The message came early.");
     }
 
     [Fact]

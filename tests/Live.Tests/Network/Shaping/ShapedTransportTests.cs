@@ -13,14 +13,14 @@ public sealed class ShapedTransportTests
     [Fact]
     public async Task A_lost_piece_arrives_with_the_next_one_long_before_its_timeout()
     {
-        var timeout = Duration.FromSeconds(60);
+        var timeout = Duration.FromSeconds(3_600);
         RetransmissionModel lostOnce = RetransmissionModel.Tcp with { MinimumTimeout = timeout, MaximumRepeats = 1 };
         Route route = Route.Direct with { Retransmission = lostOnce };
         var losing = new PathRule(Pair.B, false, false, null, null, 1 - 1e-12, Bandwidth.Unlimited, timeout);
         (PathRule, VirtualTime)? fault = (losing, MonotonicClock.Instance.Now + timeout);
         using var wire = new Wire();
         using var shaped = new ShapedTransport(wire, route, TrafficClass.Control, () => fault);
-        using var deadline = new CancellationTokenSource(TimeSpan.FromSeconds(20));
+        using var deadline = new CancellationTokenSource(Stuck.After);
 
         await shaped.SendAsync([new ArraySegment<byte>([1])]);
         Assert.False(wire.Sent.Reader.TryPeek(out _));
