@@ -32,7 +32,7 @@ internal sealed class ApplicationTables(NpgsqlConnection connection, Service ser
     public async Task WriteAsync(ExportRound round, CancellationToken stop)
     {
         if (round.ResumedAt is not null)
-            await connection.RunAsync("DELETE FROM aurigraph_records", [], stop);
+            await connection.RunAsync("TRUNCATE aurigraph_records", [], stop);
         await CopyCallsAsync(round.Batches, stop);
         if (round.Records.Count == 0)
             return;

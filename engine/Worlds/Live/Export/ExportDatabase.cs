@@ -15,22 +15,28 @@ namespace Aurigraph.Live.Export;
 
 /// <summary>Reads and writes the tables of the export over one connection. After an exception only disposing is allowed, which rolls back
 /// what is open.</summary>
-internal sealed class ExportDatabase(NpgsqlConnection connection, Service service) : IAsyncDisposable
+internal sealed class ExportDatabase(NpgsqlConnection connection, PostgresSettings settings) : IAsyncDisposable
 {
     /// <summary>Key of the lock under which tables are created.</summary>
     private const long LockKey = 0x4175_7269_4578_706f;
 
     private const int IdBytes = 16;
 
+    private readonly Service _service = Service.Of(settings);
+
     /// <summary>The tables of the user's own application; null without one. It is set when the tables are prepared.</summary>
     public ApplicationTables? Application { get; private set; }
 
+    /// <summary>The encoding of the database, by PostgreSQL's name for it.</summary>
+    public string Encoding => connection.PostgresParameters["server_encoding"];
+
     /// <summary>Connects. See <see cref="PostgresLogin.OpenAsync"/> for the errors.</summary>
     public static async Task<ExportDatabase> OpenAsync(PostgresSettings settings, string? password, CancellationToken stop) =>
-        new(await PostgresLogin.OpenAsync(settings, password, stop).ConfigureAwait(false), Service.Of(settings));
+        new(await PostgresLogin.OpenAsync(settings, password, stop).ConfigureAwait(false), settings);
 
     /// <summary>Makes sure that a database can take a new ledger. It changes nothing.</summary>
-    /// <exception cref="ServiceException">The password file cannot be used, the server refuses, or the database is used.</exception>
+    /// <exception cref="ServiceException">The password file cannot be used, the server refuses, or the database is used or not in
+    /// UTF8.</exception>
     /// <exception cref="NpgsqlException">The server does not answer.</exception>
     public static async Task CheckAsync(PostgresSettings settings, LedgerRules rules, CancellationToken stop)
     {
@@ -38,6 +44,7 @@ internal sealed class ExportDatabase(NpgsqlConnection connection, Service servic
         await using ExportDatabase database = await OpenAsync(settings, server.ReadPassword(settings.PasswordFile), stop);
         try
         {
+            DatabaseEncoding.Require(database.Encoding, settings);
             const string MayCreate = "SELECT 1 WHERE has_schema_privilege(current_schema(), 'CREATE')";
             if (!await database.HasTablesAsync(stop))
             {
@@ -58,7 +65,8 @@ internal sealed class ExportDatabase(NpgsqlConnection connection, Service servic
     }
 
     /// <summary>Creates the tables for a ledger, unless there are some.</summary>
-    /// <exception cref="ServiceException">The tables have another layout, or belong to another application.</exception>
+    /// <exception cref="ServiceException">The tables have another layout, or belong to another application. Or there are none, and the
+    /// database is not in UTF8.</exception>
     public async Task PrepareAsync(LedgerRules rules, IApplication? application, Genesis? genesis, CancellationToken stop)
     {
         // The session of an exporter whose machine has died must not keep the cursor locked for the hours that TCP would wait.
@@ -66,6 +74,7 @@ internal sealed class ExportDatabase(NpgsqlConnection connection, Service servic
             + $"SET tcp_keepalives_count = 3; BEGIN ISOLATION LEVEL READ COMMITTED; SELECT pg_advisory_xact_lock({LockKey})", [], stop);
         if (!await HasTablesAsync(stop))
         {
+            DatabaseEncoding.Require(Encoding, settings);
             await RunAsync(ExportTables.Create, [], stop);
             await RunAsync("INSERT INTO aurigraph_export VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, NULL)",
                 [
@@ -75,9 +84,9 @@ internal sealed class ExportDatabase(NpgsqlConnection connection, Service servic
         }
         List<int> layouts = await ReadAsync("SELECT layout FROM aurigraph_export", [], r => r.GetInt32(0), stop);
         if (layouts is [var layout and not ExportTables.Layout])
-            throw new ServiceException(service.Says($"has tables of layout {layout}, but this program writes layout "
+            throw new ServiceException(_service.Says($"has tables of layout {layout}, but this program writes layout "
                 + $"{ExportTables.Layout}; use the release that wrote them, or name an empty database"));
-        Application = application is null ? null : new ApplicationTables(connection, service, application);
+        Application = application is null ? null : new ApplicationTables(connection, _service, application);
         // The tables of another ledger stay as they are. The export refuses them next.
         if (Application is not null && (await ReadCursorAsync(stop)).Rules == rules)
             await Application.PrepareAsync(genesis, rules.Accounts, stop);
@@ -90,7 +99,7 @@ internal sealed class ExportDatabase(NpgsqlConnection connection, Service servic
         await ReadAsync("SELECT cluster, accounts, initial_balance, ordered_nonces, transaction_bytes, log_index, entry, state_hash, "
             + "balances_hash, remembered, resume_at FROM aurigraph_export WHERE layout = $1", [ExportTables.Layout], CursorOf, stop)
         is [var cursor] ? cursor
-        : throw new ServiceException(service.Says("has lost the row of aurigraph_export; restore the database, or name an empty one"));
+        : throw new ServiceException(_service.Says("has lost the row of aurigraph_export; restore the database, or name an empty one"));
 
     /// <summary>Reads, as of one instant, all that the export goes on from.</summary>
     public async Task<(ExportCursor Cursor, List<BatchId> LastBatches, List<Transfer> Remembered)> ReadStartAsync(CancellationToken stop)
@@ -105,7 +114,7 @@ internal sealed class ExportDatabase(NpgsqlConnection connection, Service servic
             r => new Transfer(r.GetInt64(0), r.GetInt64(1), r.GetInt64(2), (ulong)r.GetDecimal(3)), stop);
         await RunAsync("COMMIT", [], stop);
         if (remembered.Count < cursor.Remembered)
-            throw new ServiceException(service.Says(
+            throw new ServiceException(_service.Says(
                 $"has lost some of the last {cursor.Remembered} transfers; restore the database, or name an empty one"));
         remembered.Reverse();
         return (cursor, last, remembered);
@@ -133,7 +142,8 @@ internal sealed class ExportDatabase(NpgsqlConnection connection, Service servic
         if (round.ResumedAt is { } resumedAt)
         {
             await RunAsync("INSERT INTO aurigraph_gaps VALUES ($1, $2)", [round.From.Index, resumedAt], stop);
-            await RunAsync("UPDATE aurigraph_export SET resume_at = NULL; DELETE FROM aurigraph_accounts", [], stop);
+            // Deleting millions of rows would exceed the time limit of a command, in every attempt.
+            await RunAsync("UPDATE aurigraph_export SET resume_at = NULL; TRUNCATE aurigraph_accounts", [], stop);
         }
         await CopyBatchesAsync(round.Batches, stop);
         await CopyTransfersAsync(round.Batches, stop);
@@ -206,7 +216,7 @@ internal sealed class ExportDatabase(NpgsqlConnection connection, Service servic
         connection.ReadAsync(sql, values, read, stop);
 
     private NodeId OriginOf(string name) => NodeId.TryParse(name, out NodeId origin) ? origin
-        : throw new ServiceException(service.Says("has a row in aurigraph_origins that names no node; restore the database"));
+        : throw new ServiceException(_service.Says("has a row in aurigraph_origins that names no node; restore the database"));
 
     private static object[] ValuesOf(ExportCursor cursor) =>
         [cursor.Index, cursor.Entry, Text(cursor.StateHash), Text(cursor.BalancesHash), cursor.Remembered];

@@ -9,6 +9,9 @@ internal static class ExportedCall
     /// <summary>SQL has no simple way to read little-endian numbers, so the first few get a column.</summary>
     private const int NumbersMax = 8;
 
+    /// <summary>More than a valid key can have, and few enough for an entry of an index, which takes about 2,700 bytes.</summary>
+    private const int KeyCharactersMax = 512;
+
     /// <summary>The columns from <c>kind</c> to <c>numbers</c>; null if the transaction is no call of the application.</summary>
     public static object[]? ColumnsOf(ReadOnlySpan<byte> transaction, IReadOnlyList<string> kinds)
     {
@@ -24,6 +27,11 @@ internal static class ExportedCall
         ];
     }
 
-    /// <summary>PostgreSQL cannot store NUL in a text. A key with one has made its call invalid, but the call still needs a row.</summary>
-    private static string[] Storable(ReadOnlySpan<string> keys) => [.. keys.ToArray().Select(key => key.Replace('\0', '\uFFFD'))];
+    /// <summary>PostgreSQL cannot store NUL in a text, or a very long key in an index that a user has added. Such a key has made its call
+    /// invalid, but the call still needs a row.</summary>
+    private static string[] Storable(ReadOnlySpan<string> keys) => [.. keys.ToArray().Select(key => Cut(key).Replace('\0', '\uFFFD'))];
+
+    /// <summary>Half of a surrogate pair could not be sent as UTF-8.</summary>
+    private static string Cut(string key) =>
+        key.Length <= KeyCharactersMax ? key : string.Concat(key.EnumerateRunes().Take(KeyCharactersMax));
 }

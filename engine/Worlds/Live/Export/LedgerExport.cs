@@ -4,6 +4,7 @@ using Aurigraph.Applications.Mixes;
 using Aurigraph.Applications.Records;
 using Aurigraph.Applications.Schedules;
 using Aurigraph.Experiment;
+using Aurigraph.Live.Logging;
 using Aurigraph.Live.Services;
 using Aurigraph.Node.Calls;
 using Aurigraph.Node.Transactions;
@@ -29,15 +30,17 @@ internal sealed class LedgerExport
     private readonly IApplication? _application;
     private readonly string? _password;
     private readonly ServiceHealth _health;
+    private readonly ILogger _log;
     private volatile ArchiveFeed? _archive;
     private volatile ExportCursor? _cursor;
     private long _neededFrom;
+    private bool _hasWarnedOfEncoding;
 
     /// <summary>Reads the password.</summary>
     /// <exception cref="ServiceException">Its file cannot be used.</exception>
     public LedgerExport(PostgresSettings settings, ILogger log, IApplication? application = null)
     {
-        _application = application;
+        (_application, _log) = (application, log);
         (_settings, _service) = (settings, Service.Of(settings));
         _password = _service.ReadPassword(settings.PasswordFile);
         _health = new ServiceHealth(_service, log);
@@ -76,6 +79,7 @@ internal sealed class LedgerExport
             {
                 await using ExportDatabase database = await ExportDatabase.OpenAsync(_settings, _password, stop);
                 await database.PrepareAsync(rules, _application, Genesis, stop);
+                WarnOfEncoding(database);
                 while (true)
                 {
                     await FollowAsync(database, archive, rules, stop);
@@ -90,6 +94,15 @@ internal sealed class LedgerExport
             }
             await Task.Delay(RetryPause, stop);
         }
+    }
+
+    /// <summary>Only calls have text that a client chooses.</summary>
+    private void WarnOfEncoding(ExportDatabase database)
+    {
+        if (_application is null || _hasWarnedOfEncoding || DatabaseEncoding.RiskOf(database.Encoding, _settings) is not { } risk)
+            return;
+        _log.Warn(risk);
+        _hasWarnedOfEncoding = true;
     }
 
     /// <summary>Exports from the database's cursor on, until someone else changes that, or entries come that may close a gap.</summary>

@@ -62,6 +62,10 @@ internal static class PostgresLogin
                 $"has cancelled the export ({server.MessageText}); raise statement_timeout for {settings.User}",
             PostgresException { SqlState: PostgresErrorCodes.ReadOnlySqlTransaction } =>
                 "is read-only; name the primary server as `live.postgres.at`, or allow writes in this database",
+            PostgresException { SqlState: PostgresErrorCodes.UntranslatableCharacter } server =>
+                $"refuses the export ({server.MessageText}); {DatabaseEncoding.HowToMove(settings)}",
+            PostgresException { SqlState: PostgresErrorCodes.ProgramLimitExceeded } server =>
+                $"refuses the export ({server.MessageText}); if that is an index that you have added, drop it, and keep the database",
             PostgresException { IsTransient: false } server =>
                 $"refuses the export ({server.MessageText}); repair the database, or name an empty one",
             // Npgsql has no type for this, and writes "No password has been provided but the backend requires one".

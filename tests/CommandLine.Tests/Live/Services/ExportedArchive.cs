@@ -1,5 +1,6 @@
 using System.Collections.Concurrent;
 using Akka.Actor;
+using Aurigraph.Applications;
 using Aurigraph.Consensus.Log;
 using Aurigraph.Experiment;
 using Aurigraph.Live.Export;
@@ -46,6 +47,9 @@ internal sealed class ExportedArchive : IAsyncDisposable
     /// <summary>False for entries as earlier releases wrote them.</summary>
     public bool HasLinks { get; init; } = true;
 
+    /// <summary>Null for plain transfers.</summary>
+    public IApplication? Application { get; init; }
+
     public IReadOnlyCollection<string> Log => _log;
 
     public ServiceReading Reading => _export!.Read();
@@ -63,15 +67,11 @@ internal sealed class ExportedArchive : IAsyncDisposable
         byte[] content = new byte[Math.Max(1, transfers.Length) * Transfer.MinSize];
         for (int i = 0; i < transfers.Length; i++)
             transfers[i].Write(content.AsSpan(i * Transfer.MinSize, Transfer.MinSize));
-        var reference = new BatchReference(new BatchId(NodeId.Business(1), Incarnation, sequence), BatchDigest.Of(content),
-            content.Length / Transfer.MinSize, content.Length);
-        var entry = new LogEntry(new Term(1), new LogIndex(index),
-            new BatchPayload(reference, new BatchBody(reference, new Payload(content.Length, content))));
-        bool isCopy = transfers is [];
-        if (HasLinks)
-            _feed.On(new Applied(NodeId.Slim(1), entry.Index, reference, isCopy, isCopy ? _feed.Head.Hash : (ulong)index));
-        (HasLinks ? _feed : _storage.Archive).Store([entry], content.Length, ActorRefs.Nobody, "stored");
+        Store(index, sequence, content, content.Length / Transfer.MinSize, isCopy: transfers is []);
     }
+
+    /// <summary>Adds a batch with one encoded call.</summary>
+    public void AddCall(long index, long sequence, byte[] call) => Store(index, sequence, call, count: 1, isCopy: false);
 
     /// <summary>Goes on after an index, as after a snapshot or a restart.</summary>
     public void JumpTo(long index) =>
@@ -93,7 +93,8 @@ internal sealed class ExportedArchive : IAsyncDisposable
     public async Task ExportAsync(PostgresSettings database, AccountSettings? accounts = null)
     {
         await StopAsync();
-        LedgerExport export = _export = new LedgerExport(database, NodeLogs.To(_log.Enqueue, LogLevel.Information).CreateLogger("slim-1"));
+        ILogger log = NodeLogs.To(_log.Enqueue, LogLevel.Information).CreateLogger("slim-1");
+        LedgerExport export = _export = new LedgerExport(database, log, Application);
         _work = new BackgroundWork(stop => export.RunAsync(_feed, new LedgerRules("net", accounts ?? Accounts, Transfer.MinSize), stop));
     }
 
@@ -112,5 +113,16 @@ internal sealed class ExportedArchive : IAsyncDisposable
         await StopAsync();
         await _storage.DisposeAsync();
         _folder.Delete(recursive: true);
+    }
+
+    private void Store(long index, long sequence, byte[] content, int count, bool isCopy)
+    {
+        var reference =
+            new BatchReference(new BatchId(NodeId.Business(1), Incarnation, sequence), BatchDigest.Of(content), count, content.Length);
+        var entry = new LogEntry(new Term(1), new LogIndex(index),
+            new BatchPayload(reference, new BatchBody(reference, new Payload(content.Length, content))));
+        if (HasLinks)
+            _feed.On(new Applied(NodeId.Slim(1), entry.Index, reference, isCopy, isCopy ? _feed.Head.Hash : (ulong)index));
+        (HasLinks ? _feed : _storage.Archive).Store([entry], content.Length, ActorRefs.Nobody, "stored");
     }
 }
