@@ -62,8 +62,10 @@ internal sealed record ResolvedScenario(KeyValues Root, ExperimentDefinition Ful
         if (context.Errors.Count > 0 || deployment is null)
             return null;
         ExperimentDefinition experiment = ApplicationBuilder.AddTo(ExperimentBuilder.Build(root, deployment, thresholds), root, context);
-        if (context.Errors.Count == 0)
-            ExecutionChecks.Run(root, experiment.OwnApplication(), context);
+        // The experiment then lacks its application, so the other checks would report errors that the scenario does not have.
+        if (context.Errors.Count > 0)
+            return null;
+        ExecutionChecks.Run(root, experiment.OwnApplication(), context);
         ApplicationChecks.Limits(root, experiment, context);
         MixChecks.Run(root, experiment, context);
         DetailChecks.Run(root, experiment, context);

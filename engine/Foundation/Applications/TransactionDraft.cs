@@ -22,7 +22,8 @@ public sealed class TransactionDraft
     /// <summary>The number of accounts: <c>workload.accounts.count</c>. They are numbered from 0.</summary>
     public int AccountCount { get; }
 
-    /// <summary>The number of records that the ledger started with: <c>workload.records.existing</c>.</summary>
+    /// <summary>The number of records that the ledger started with: <c>workload.records.existing</c>. If that is 0 and
+    /// <see cref="IApplication.Generate"/> then throws, the load is made with a count of 1,000, although no such record exists.</summary>
     public long RecordCount { get; internal init; }
 
     /// <summary>The account that will sign the transaction. Unless it is set, it is drawn like <see cref="NextAccount"/>.</summary>

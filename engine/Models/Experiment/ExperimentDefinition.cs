@@ -162,7 +162,7 @@ public sealed record ExperimentDefinition
     public string? RecordsCaveat() => OwnApplication() is null || RecordLoad.Of(this) is not { } load ? null
         : $"Projections estimate the records from the keys and the data of sampled calls: {load.Describe()}. They do not execute the "
             + "calls, so they miss deletions and values that are larger than their call. If your code writes more than this, describe "
-            + "the load as a `workload.mix` with records.";
+            + "the load as a `workload.mix` with records." + EmptyLedgerCaveat();
 
     /// <summary>The protocol version that the network must use before it takes the calls of the load.</summary>
     public int VersionForCalls() => PeerVersions.ForCalls(RecordLimits().HasRecords);
@@ -194,4 +194,9 @@ public sealed record ExperimentDefinition
         long fitting = Batching.MaxBytes.Bytes / TransactionBytes;
         return Math.Min(transactions, Math.Max(byAge, transactions / Math.Clamp(fitting, 1, Batching.MaxTransactions)));
     }
+
+    private string EmptyLedgerCaveat() => Workload.Accounts.AssumedRecords == 0 ? ""
+        : $" The application generates no load without records, so a load draws among "
+            + $"{Counted.Of(Workload.Accounts.AssumedRecords, "record")} that do not exist, and many of its calls may be declined. "
+            + "For a test, raise `workload.records.existing`.";
 }

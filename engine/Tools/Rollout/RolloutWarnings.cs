@@ -18,7 +18,7 @@ public static class RolloutWarnings
         return
         [
             .. OfGateways(experiment), .. OfDisks(experiment.Deployment), .. OfRoom(experiment), .. OfKernel(experiment),
-            .. OfServers(new ServicePlan(experiment), experiment.Live.Services),
+            .. OfServers(new ServicePlan(experiment), experiment.Live.Services), .. OfRecords(experiment),
         ];
     }
 
@@ -58,6 +58,14 @@ public static class RolloutWarnings
         var contents = new DiskContents(experiment);
         return experiment.Deployment.Hosts.Where(h => h.Address is not null).SelectMany(h => DataDisk.Of(experiment.Deployment, h))
             .Select(contents.Shortage).OfType<string>();
+    }
+
+    private static IEnumerable<string> OfRecords(ExperimentDefinition experiment)
+    {
+        long records = experiment.Workload.Accounts.Records;
+        if (experiment.OwnApplication() is { } own && experiment.RecordLimits().HasRecords && records > 0)
+            yield return $"A new ledger asks {own.Name} to set up {Counted.Of(records, "record")}. If these are made up for tests, set " +
+                "workload.records.existing: 0 before the first start. Never change that key for a ledger that exists.";
     }
 
     private static IEnumerable<string> OfKernel(ExperimentDefinition experiment) => TcpBuffers.Of(experiment) is { } buffers

@@ -62,16 +62,31 @@ internal static class ApplicationBuilder
         var guess = new Duration(experiment.Costs.Name == FreeTable ? 0 : GuessedCpuNs);
         double? TimedNs(string kind) => timed?.Kinds.FirstOrDefault(cost => cost.Name == kind)?.CpuNs;
 
-        TransactionMix mix =
-            hosted.MixFor(experiment.Workload.Accounts, [.. application.Kinds.Select(kind => TimedNs(kind) ?? guess.Nanoseconds)]);
+        (Accounts accounts, TransactionMix mix) =
+            LoadOf(hosted, experiment.Workload.Accounts, [.. application.Kinds.Select(kind => TimedNs(kind) ?? guess.Nanoseconds)]);
         string[] untimed = [.. mix.Kinds.Where(kind => kind.Share > 0 && TimedNs(kind.Name) is null).Select(kind => kind.Name)];
         double factor = ApplicationCosts.FactorIn(table).Value / experiment.Machine.CoreSpeed;
         return experiment with
         {
             Application = application,
-            Workload = experiment.Workload with { Mix = mix.OnCoresOfSpeed(1 / factor) },
+            Workload = experiment.Workload with { Accounts = accounts, Mix = mix.OnCoresOfSpeed(1 / factor) },
             Costs = experiment.Costs with { ApplicationGuess = WhyGuessed(application, timed, untimed, guess * factor) },
         };
+    }
+
+    /// <summary>A ledger in production starts empty, but most generators draw records. Nodes still need the kinds and sizes of the calls,
+    /// so such a generator draws among records that do not exist.</summary>
+    private static (Accounts, TransactionMix) LoadOf(HostedApplication hosted, Accounts accounts, double[] cpuNs)
+    {
+        try
+        {
+            return (accounts, hosted.MixFor(accounts, cpuNs));
+        }
+        catch (FaultyApplicationException) when (accounts.Records == 0)
+        {
+            Accounts assumed = accounts with { AssumedRecords = Accounts.UsualRecords };
+            return (assumed, hosted.MixFor(assumed, cpuNs));
+        }
     }
 
     /// <summary>Adds what the application sets up, and keeps the records of a batch within <see cref="RecordLimits.BatchBytesMax"/>.

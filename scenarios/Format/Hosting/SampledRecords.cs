@@ -29,7 +29,8 @@ internal sealed class SampledRecords : IStateWriter
         if (application.RecordBytesMax == 0)
             return new RecordUse[application.Kinds.Count];
         SampledRecords sample = new();
-        Accounts few = accounts with { Records = Math.Min(accounts.Records, SampledSetUp.RecordsMax) };
+        // Only the set-up shows the size of the records that a load assumes.
+        Accounts few = accounts with { Records = Math.Min(accounts.DrawnRecords, SampledSetUp.RecordsMax) };
         for (var load = new SampledLoad(application, few); !load.IsComplete;)
             sample.Add(load.Next());
         SampledSetUp.Write(new Genesis(application, few.Count, few.Records), sample);

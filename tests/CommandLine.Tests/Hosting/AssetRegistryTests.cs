@@ -33,7 +33,6 @@ public sealed class AssetRegistryTests : IDisposable
     [InlineData("storage.engine=memory", "needs a database")]
     [InlineData("live.protocolVersion=6", "needs protocol version 7")]
     [InlineData("application=payments", "the load uses no records")]
-    [InlineData("workload.records.existing=0", "There is no record to draw")]
     public async Task A_scenario_that_cannot_have_records_is_refused(string setting, string cause) => Assert.Contains(
         cause, (await RunAsync(new AssetRegistry(), $"run assets.yaml --set {setting}")).Exits(2).Error, StringComparison.Ordinal);
 

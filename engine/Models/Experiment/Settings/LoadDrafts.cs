@@ -9,12 +9,13 @@ public static class LoadDrafts
     /// <summary>A draft that draws accounts and records by their popularity.</summary>
     public static TransactionDraft For(Accounts accounts, SeededGenerator draws)
     {
+        long count = accounts.DrawnRecords;
         AccountDraw? records = null;
-        long NextRecord() => (records ??= new AccountDraw(accounts with { Count = accounts.Records }, draws.Derive("records"))).Next();
+        long NextRecord() => (records ??= new AccountDraw(accounts with { Count = count }, draws.Derive("records"))).Next();
         return new TransactionDraft(draws, new AccountDraw(accounts, draws.Derive("accounts")).Next, accounts.Count)
         {
-            RecordCount = accounts.Records,
-            RecordDraw = accounts.Records > 0 ? NextRecord : null,
+            RecordCount = count,
+            RecordDraw = count > 0 ? NextRecord : null,
         };
     }
 }

@@ -147,6 +147,13 @@ public sealed record Accounts(long Count, double Zipf)
     /// <summary>The number of records that an application is asked to set up beside the accounts; not negative.</summary>
     public long Records { get; init; } = UsualRecords;
 
+    /// <summary>The number of records that the load assumes, because its application can generate no call without any. It is 0 unless
+    /// <see cref="Records"/> is 0. Nothing sets these records up.</summary>
+    public long AssumedRecords { get; init; }
+
+    /// <summary>The number of records among which the load draws.</summary>
+    public long DrawnRecords => Math.Max(Records, AssumedRecords);
+
     /// <summary>The number of records that the load has added by the time that a projection describes; not negative.</summary>
     public long AddedRecords { get; init; }
 
