@@ -22,9 +22,8 @@ public static class LedgerSetup
     public static AccountSettings AccountsOf(ExperimentDefinition experiment) => new(experiment.Workload.Accounts.Count, InitialBalance)
     {
         HasNonces = experiment.Storage.Nonces == NonceRule.Ordered,
-        // After a set-up, stores do not know the total. Each call is still checked.
-        KeepsTotal = experiment.Application is not { } own
-            || (!experiment.SetUp.SetsAccounts && new ScheduledApplication(own, experiment.Schedule).KeepsTotal),
+        KeepsTotal = experiment.Application is not { } own || new ScheduledApplication(own, experiment.Schedule).KeepsTotal,
+        SetUpGain = experiment.Genesis() is null ? 0 : null,
     };
 
     /// <summary>The name and the version of the user's own application; empty for the built-in one.</summary>

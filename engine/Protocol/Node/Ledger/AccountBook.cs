@@ -38,7 +38,7 @@ public sealed class AccountBook : IBalanceAccess
     }
 
     /// <summary>Number of accounts and initial balance.</summary>
-    public AccountSettings Settings { get; }
+    public AccountSettings Settings { get; private set; }
 
     /// <summary>Number of pages; the last one may be shorter.</summary>
     public int PageCount => _changed.Length;
@@ -59,7 +59,7 @@ public sealed class AccountBook : IBalanceAccess
     }
 
     /// <summary>Whether the sum of all balances is the initial one, or need not be.</summary>
-    public bool IsConserved => !Settings.KeepsTotal || Total == (Int128)Settings.InitialBalance * Settings.Count;
+    public bool IsConserved => Settings.ExpectedTotal is not { } expected || Total == expected;
 
     private Span<long> Balances => _words.Current[..(int)Settings.Count];
 
@@ -97,6 +97,9 @@ public sealed class AccountBook : IBalanceAccess
         (_words[at], _words[at + 1]) = ((long)window.Highest, (long)window.Marks);
         return status;
     }
+
+    /// <summary>Tells the book its <see cref="AccountSettings.SetUpGain"/>, so that it can check its total.</summary>
+    public void Expect(Int128? setUpGain) => Settings = Settings with { SetUpGain = setUpGain };
 
     /// <summary>Takes the memory that <see cref="Freeze"/> needs: as much again, and two bits for each number.</summary>
     public void ReserveForFreezing() => _words.Reserve();

@@ -11,10 +11,17 @@ public sealed record AccountSettings(long Count, long InitialBalance)
     /// <summary>Whether the application keeps the sum of all balances, so that a wrong sum shows damage or a bug.</summary>
     public bool KeepsTotal { get; init; } = true;
 
+    /// <summary>What the application's set-up has added to the sum of all balances; may be negative. Null if that is not known: only the
+    /// state store that the set-up has written to can tell.</summary>
+    public Int128? SetUpGain { get; init; } = 0;
+
+    /// <summary>What all balances must add up to; null if they need not keep their total, or if it is not known.</summary>
+    public Int128? ExpectedTotal => KeepsTotal ? ((Int128)InitialBalance * Count) + SetUpGain : null;
+
     /// <summary>How many numbers of eight bytes all accounts have in a snapshot or a whole checkpoint: first all balances, then the
     /// highest nonce and the marks of each window.</summary>
     public long Words => HasNonces ? 3 * Count : Count;
 
-    /// <summary>Whether stored accounts are these. A store does not record <see cref="KeepsTotal"/>.</summary>
-    public bool Matches(AccountSettings stored) => this == stored with { KeepsTotal = KeepsTotal };
+    /// <summary>Whether stored accounts are these, whatever either side knows about their total.</summary>
+    public bool Matches(AccountSettings stored) => this == stored with { KeepsTotal = KeepsTotal, SetUpGain = SetUpGain };
 }

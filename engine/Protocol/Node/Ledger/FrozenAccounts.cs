@@ -29,7 +29,7 @@ public sealed class FrozenAccounts
         foreach (long balance in part[..(int)Math.Clamp(_settings.Count - _read, 0, part.Length)])
             total += balance;
         (_total, _read) = (total, _read + part.Length);
-        if (_read == _settings.Words && _settings.KeepsTotal && total != (Int128)_settings.InitialBalance * _settings.Count)
+        if (_read == _settings.Words && _settings.ExpectedTotal is { } expected && total != expected)
             throw new InvariantException($"transfers did not conserve money: the balances of a checkpoint add up to {total}");
         return part;
     }

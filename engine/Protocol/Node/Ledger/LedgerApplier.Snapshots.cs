@@ -51,7 +51,10 @@ internal sealed partial class LedgerApplier
             return;
         }
         if (restore.Accounts is { } accounts)
+        {
+            accounts.Expect(((BalancesInMemory)_balances!).Accounts.Settings.SetUpGain);
             _balances = InMemory(accounts);
+        }
         ports.State.Restore(restore.State, restore.Accounts, restore.Bytes, owner, kept);
     }
 

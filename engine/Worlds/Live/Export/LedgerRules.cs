@@ -12,8 +12,9 @@ namespace Aurigraph.Live.Export;
 internal sealed record LedgerRules(string Cluster, AccountSettings Accounts, int TransactionBytes)
 {
     /// <summary>The rules of the live nodes of a scenario, as far as the database records them.</summary>
-    public static LedgerRules Of(ExperimentDefinition experiment) =>
-        new(experiment.Live.Cluster, LedgerSetup.AccountsOf(experiment) with { KeepsTotal = true }, (int)experiment.TransferBytes);
+    public static LedgerRules Of(ExperimentDefinition experiment) => new(
+        experiment.Live.Cluster, LedgerSetup.AccountsOf(experiment) with { KeepsTotal = true, SetUpGain = 0 },
+        (int)experiment.TransferBytes);
 
     /// <inheritdoc/>
     public override string ToString() => $"cluster {Cluster}, {Accounts.Count} accounts that begin with {Accounts.InitialBalance}, "

@@ -13,13 +13,16 @@ namespace Aurigraph.Storage.Audits;
 /// <param name="StoredHash">The hash that the node maintained while it ran.</param>
 public sealed record BalanceAudit(LogIndex Applied, AccountSettings Accounts, long Rows, Int128 Total, ulong Hash, ulong StoredHash)
 {
+    /// <summary>The <see cref="AccountSettings.SetUpGain"/> that the store has recorded; null if it has none.</summary>
+    public Int128? StoredGain { get; init; }
+
     /// <summary>What is wrong with the balances; null if nothing is.</summary>
     public string? Error
     {
         get
         {
-            Int128 expected = (Int128)Accounts.InitialBalance * Accounts.Count;
-            return Total != expected && Accounts.KeepsTotal
+            AccountSettings known = Accounts with { SetUpGain = StoredGain ?? Accounts.SetUpGain };
+            return known.ExpectedTotal is { } expected && Total != expected
                 ? $"the balances at entry {Applied} add up to {Total}, but the accounts started with {expected}"
                 : Hash != StoredHash ? $"the balances at entry {Applied} have hash {Hash:x16}, but the node recorded {StoredHash:x16}"
                     : null;
@@ -44,6 +47,6 @@ public sealed record BalanceAudit(LogIndex Applied, AccountSettings Accounts, lo
         });
         total += (Int128)mark.Accounts.InitialBalance * (mark.Accounts.Count - rows);
         LogIndex applied = DatabaseStateStore.Recover(database, folder)?.Applied ?? LogIndex.Zero;
-        return new BalanceAudit(applied, mark.Accounts, rows, total, hash, mark.Hash);
+        return new BalanceAudit(applied, mark.Accounts, rows, total, hash, mark.Hash) { StoredGain = GainMark.In(database, folder) };
     }
 }

@@ -79,6 +79,7 @@ internal static class StateVerification
         // The database checks each block that it reads, also those of keys that no layout uses any more.
         database.Visit([byte.MinValue], [byte.MaxValue], (_, _) => true);
         LedgerState? state = DatabaseStateStore.Recover(database, folder);
+        accounts = accounts with { SetUpGain = GainMark.In(database, folder) ?? accounts.SetUpGain };
         string? balances = WholeMark.In(database, folder) is { } mark
             ? ReadWhole(mark, folder, accounts)
             : ReadRows(database, folder, accounts) ?? ReadPages(database, folder, accounts);
@@ -106,7 +107,7 @@ internal static class StateVerification
     private static string ReadWhole(WholeMark mark, string folder, AccountSettings accounts)
     {
         RequireSame(mark.Accounts, accounts, folder);
-        var sum = new BalanceSum(mark.Accounts with { KeepsTotal = accounts.KeepsTotal });
+        var sum = new BalanceSum(accounts);
         StorePath place = LocalMachine.At(folder);
         using var file = new AccountFile(place, mark);
         file.Visit(sum.Add);
@@ -157,10 +158,10 @@ internal static class StateVerification
 
         public string Checked(string place)
         {
-            Int128 expected = (Int128)accounts.InitialBalance * accounts.Count;
-            return _gain == 0 || !accounts.KeepsTotal
+            Int128 total = ((Int128)accounts.InitialBalance * accounts.Count) + _gain;
+            return accounts.ExpectedTotal is not { } expected || total == expected
                 ? AddUp(_hash)
-                : throw Damaged(place, $"the balances add up to {expected + _gain}, but the accounts started with {expected}");
+                : throw Damaged(place, $"the balances add up to {total}, but the accounts started with {expected}");
         }
     }
 }

@@ -29,8 +29,9 @@ internal sealed class DatabaseBalances : IBalanceStore, IDisposable
     /// <summary>Opens the balances in a database, and converts their layout if necessary.</summary>
     /// <param name="store">The database with its threads.</param>
     /// <param name="records">The records that change with the balances; null if there are none.</param>
+    /// <param name="setUpGain">See <see cref="AccountSettings.SetUpGain"/>. The total of a snapshot must agree with it.</param>
     /// <exception cref="StorageException">The stored balances are damaged, or belong to other accounts.</exception>
-    public DatabaseBalances(StoreAccess store, DatabaseRecords? records)
+    public DatabaseBalances(StoreAccess store, DatabaseRecords? records, Int128 setUpGain)
     {
         StateStoreSettings settings = store.Settings;
         _accounts = settings.AccountsOnDisk
@@ -39,7 +40,8 @@ internal sealed class DatabaseBalances : IBalanceStore, IDisposable
         (_folder, _database, _writer, _counters) = (store.Folder, store.Database, store.Writer, store.Counters);
         _row = new byte[Math.Max(AccountRow.MinSize, settings.RowSize)];
         _mark = BalanceLayout.Rows(_database, _folder, _accounts, _row.Length, settings.RowsAtStart);
-        _staged = new StagedBalances(_database, _accounts, _row.Length, settings.RowsAtStart, store.Folder.Machine.Constants);
+        _staged = new StagedBalances(
+            _database, _accounts with { SetUpGain = setUpGain }, _row.Length, settings.RowsAtStart, store.Folder.Machine.Constants);
     }
 
     /// <inheritdoc/>

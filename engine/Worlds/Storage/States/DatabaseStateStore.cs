@@ -23,6 +23,7 @@ internal sealed class DatabaseStateStore : IStateStore, IDisposable
     private readonly DatabaseRecords? _records;
     private readonly DatabaseBalances? _balances;
     private readonly WholeCheckpointStore? _whole;
+    private readonly Int128 _setUpGain;
 
     /// <summary>Creates the store.</summary>
     /// <param name="folder">Its folder.</param>
@@ -41,6 +42,8 @@ internal sealed class DatabaseStateStore : IStateStore, IDisposable
         {
             if (settings.Application is { Genesis: not null } application && Recover() is null)
                 GenesisWriter.Run(_access, application);
+            if (settings.Application is { Genesis: not null, Accounts: { KeepsTotal: true } conserved })
+                _setUpGain = GainMark.Keep(database, folder, conserved);
             if (settings.Application is { HasRecords: true, Accounts: var accounts })
                 _records = new DatabaseRecords(_access, accounts);
             if (settings.WholeAccounts is not null)
@@ -48,7 +51,7 @@ internal sealed class DatabaseStateStore : IStateStore, IDisposable
             else
                 BalanceLayout.FromWhole(database, folder);
             if (settings.AccountsOnDisk is not null)
-                _balances = new DatabaseBalances(_access, _records);
+                _balances = new DatabaseBalances(_access, _records, _setUpGain);
         }
         catch
         {
@@ -112,6 +115,7 @@ internal sealed class DatabaseStateStore : IStateStore, IDisposable
 
     private void Load(AccountBook accounts)
     {
+        accounts.Expect(_setUpGain);
         bool isWhole = _whole?.TryRead(accounts) ?? false;
         if (!isWhole)
             ReadPages(accounts);

@@ -60,10 +60,8 @@ internal sealed class StagedBalances(
         if (_received != accounts.Count * sizeof(long))
             throw Unfit(
                 folder, applied, $"has {_received} bytes of balances, but {accounts.Count} accounts need {accounts.Count * sizeof(long)}");
-        if (accounts.KeepsTotal && _total != (Int128)accounts.InitialBalance * accounts.Count)
-            throw Unfit(
-                folder, applied,
-                $"has balances that add up to {_total}, but the accounts started with {(Int128)accounts.InitialBalance * accounts.Count}");
+        if (accounts.ExpectedTotal is { } expected && _total != expected)
+            throw Unfit(folder, applied, $"has balances that add up to {_total}, but the accounts started with {expected}");
         _received = 0;
         return _hash;
     }
