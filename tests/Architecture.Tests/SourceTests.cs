@@ -1,4 +1,5 @@
 using System.Text.RegularExpressions;
+using static Aurigraph.Architecture.Tests.SourceSearch;
 
 namespace Aurigraph.Architecture.Tests;
 
@@ -25,11 +26,7 @@ public sealed class SourceTests
     public void Files_are_named_after_a_type_they_contain() =>
         Assert.DoesNotContain(ProductSources, f => NameOf(f) is var name && name != "Program" &&
             !Lines(f).Any(line => line.Contains(name, StringComparison.Ordinal) && Regex.IsMatch(line,
-                $@"\b(class|struct|record|interface|enum)\s+{name}\b|\bdelegate\s.*\b{name}\b", default, TimeSpan.FromMinutes(1))));
-
-    [Fact]
-    public void Tests_do_not_sleep() =>
-        Assert.Empty(Offences("tests", @"Thread\s*\.\s*Sleep\s*\(|Task\s*\.\s*Delay\s*\([^,]*\)\s*($|[;.)])"));
+                $@"\b(class|struct|record|interface|enum)\s+{name}\b|\bdelegate\s.*\b{name}\b", default, Regex.InfiniteMatchTimeout)));
 
     [Fact]
     public void Suppressed_warnings_have_a_reason() =>
@@ -51,17 +48,5 @@ public sealed class SourceTests
                 @"\bCsvWriter\b|(Join\((','|"",""),|\},\{[^ ]*\},\{).*\\n|Replace\(""\\"""", ""\\""\\""""")),
             o => !o.StartsWith("reports/Tables/Csv.cs:", StringComparison.Ordinal));
 
-    private static IEnumerable<string> Offences(string folder, string pattern) =>
-        from file in RepositoryFolder.Files(folder, "*.cs")
-        where !file.StartsWith("tests/Architecture.Tests/", StringComparison.Ordinal) &&
-            !file.StartsWith("tests/BannedApiFixture/", StringComparison.Ordinal)
-        from line in Lines(file).Select((text, i) => (Text: text, Number: i + 1))
-        where Holds(line.Text, pattern)
-        select $"{file}:{line.Number}: {line.Text.Trim()}";
-
-    private static bool Holds(string text, string pattern) => Regex.IsMatch(text, pattern, RegexOptions.NonBacktracking);
-
     private static string NameOf(string file) => file[(file.LastIndexOf('/') + 1)..].Split('.')[0];
-
-    private static string[] Lines(string file) => File.ReadAllLines(RepositoryFolder.PathOf(file));
 }

@@ -66,6 +66,6 @@ public sealed partial class RolloutFilesTests
         Assert.Contains("a \"description\" with $HOME, \\| and &lt;b&gt;\n", guide, StringComparison.Ordinal);
     }
 
-    [GeneratedRegex("(?m)^      - \"(?<address>[0-9.:]+)\"$", RegexOptions.CultureInvariant, 1000)]
+    [GeneratedRegex("(?m)^      - \"(?<address>[0-9.:]+)\"$", RegexOptions.CultureInvariant, Timeout.Infinite)]
     private static partial Regex PublishedPorts();
 }

@@ -87,7 +87,7 @@ public sealed class ScenarioSchemaTests
             _ => throw new InvalidOperationException(word.Value.ToString()),
         },
         "pattern" => value is not JsonValue || !value.AsValue().TryGetValue(out string? text) ||
-            Regex.IsMatch(text, word.Value!.ToString(), RegexOptions.ExplicitCapture, TimeSpan.FromSeconds(1)),
+            Regex.IsMatch(text, word.Value!.ToString(), RegexOptions.ExplicitCapture, Regex.InfiniteMatchTimeout),
         "minimum" => Number(value) is not { } n || n >= decimal.Parse(word.Value!.ToString(), CultureInfo.InvariantCulture),
         "maximum" => Number(value) is not { } n || n <= decimal.Parse(word.Value!.ToString(), CultureInfo.InvariantCulture),
         "exclusiveMinimum" => Number(value) is not { } n || n > decimal.Parse(word.Value!.ToString(), CultureInfo.InvariantCulture),

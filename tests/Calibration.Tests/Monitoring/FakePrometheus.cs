@@ -56,9 +56,10 @@ internal sealed partial class FakePrometheus : IDisposable
             using MemoryStream packed = new();
             await using (GZipStream zip = new(packed, CompressionLevel.Fastest, leaveOpen: true))
                 await zip.WriteAsync(Encoding.UTF8.GetBytes(body));
-            await client.GetStream().WriteAsync(Encoding.ASCII.GetBytes(
-                $"HTTP/1.1 {status}\r\nConnection: close\r\nContent-Encoding: gzip\r\nContent-Length: {packed.Length}\r\n\r\n"));
-            await client.GetStream().WriteAsync(packed.ToArray());
+            byte[] headers = Encoding.ASCII.GetBytes(
+                $"HTTP/1.1 {status}\r\nConnection: close\r\nContent-Encoding: gzip\r\nContent-Length: {packed.Length}\r\n\r\n");
+            // One write, because a client that needs only the status may close the connection once it has that.
+            await client.GetStream().WriteAsync((byte[])[.. headers, .. packed.ToArray()]);
         }
     }
 
@@ -114,6 +115,6 @@ internal sealed partial class FakePrometheus : IDisposable
 
     [GeneratedRegex("""
         ^\(?(?:(?<function>\w+)\()?(?<name>\w+)(?:\{(?:(?<label>\w+)="(?<value>\w+)")?[^}]*\})?(?:\[(?<window>\d+)(?<ms>m)?s\])?
-        """, RegexOptions.None, 10_000)]
+        """, RegexOptions.None, Timeout.Infinite)]
     private static partial Regex Form();
 }

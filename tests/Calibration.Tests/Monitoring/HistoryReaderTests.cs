@@ -58,9 +58,10 @@ public sealed class HistoryReaderTests
     [Fact]
     public void Two_days_are_cut_into_some_hundred_steps()
     {
-        double start = DateTimeOffset.UtcNow.ToUnixTimeSeconds() - 50 * 3_600;
+        double end = MadeUpNetwork.UsualStart;
+        using FakePrometheus server = new(new MadeUpNetwork { Start = end - 50 * 3_600, Seconds = 50 * 3_600, Interval = 60 }.WithLedger());
 
-        NetworkHistory history = Read(new MadeUpNetwork { Start = start, Seconds = 50 * 3_600, Interval = 60 }.WithLedger());
+        NetworkHistory history = Read(new HistoryRequest(server.Address) { To = $"{end}" });
 
         Assert.Equal(TimeSpan.FromMinutes(5), history.Step);
         Assert.InRange(history.Steps.Count(s => s.IsSteady), 570, 576);

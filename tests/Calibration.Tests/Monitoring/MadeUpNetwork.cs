@@ -9,8 +9,10 @@ internal sealed class MadeUpNetwork
 {
     public const double Tps = 2_000, Batches = 100, Memory = 200e6;
 
-    /// <summary>An hour ago, at a full minute.</summary>
-    public double Start { get; init; } = DateTimeOffset.UtcNow.ToUnixTimeSeconds() / 60 * 60 - 3_600;
+    /// <summary>Two to four hours ago, at a multiple of all steps of the reader. So the time of day changes no result.</summary>
+    public static double UsualStart { get; } = (DateTimeOffset.UtcNow.ToUnixTimeSeconds() / 7_200 * 7_200) - 7_200;
+
+    public double Start { get; init; } = UsualStart;
 
     public int Seconds { get; init; } = 300;
 

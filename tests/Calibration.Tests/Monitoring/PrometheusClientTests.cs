@@ -147,10 +147,9 @@ public sealed class PrometheusClientTests : IDisposable
     [Fact]
     public void A_port_where_nothing_listens_is_refused()
     {
-        using Socket held = new(AddressFamily.InterNetwork, SocketType.Stream, ProtocolType.Tcp);
-        held.Bind(new IPEndPoint(IPAddress.Loopback, 0));
+        using ClosedPort closed = new();
 
-        Assert.Contains("got no answer", Refusal(new HistoryRequest($"http://{held.LocalEndPoint}")));
+        Assert.Contains("got no answer", Refusal(new HistoryRequest($"http://{closed.Address}")));
     }
 
     [Fact]

@@ -89,7 +89,7 @@ public sealed partial class CapacityReportTests : IDisposable
     [MemberData(nameof(Studies))]
     public void Every_opened_tag_is_closed(string name)
     {
-        string page = Regex.Replace(Page(Study(name)), "<style>.*?</style>", "", RegexOptions.Singleline, TimeSpan.FromSeconds(5));
+        string page = Regex.Replace(Page(Study(name)), "<style>.*?</style>", "", RegexOptions.Singleline, Regex.InfiniteMatchTimeout);
         Stack<string> open = new();
         foreach (Match tag in Tag().Matches(page))
         {
@@ -120,7 +120,7 @@ public sealed partial class CapacityReportTests : IDisposable
     [MemberData(nameof(Studies))]
     public void The_page_never_shows_NaN(string name)
     {
-        string page = Regex.Replace(Page(Study(name)), "<style>.*?</style>", "", RegexOptions.Singleline, TimeSpan.FromSeconds(5));
+        string page = Regex.Replace(Page(Study(name)), "<style>.*?</style>", "", RegexOptions.Singleline, Regex.InfiniteMatchTimeout);
 
         Assert.DoesNotContain("NaN", page, StringComparison.Ordinal);
         Assert.DoesNotContain("∞", page, StringComparison.Ordinal);
@@ -142,7 +142,7 @@ public sealed partial class CapacityReportTests : IDisposable
         Assert.DoesNotContain("<img", page, StringComparison.Ordinal);
         Assert.DoesNotContain('\u202e', page);
         // Escaped characters and code spans are shown as they are; only the rest can be markup.
-        string markup = Regex.Replace(twin, @"\\.|`[^`]*`", "", RegexOptions.None, TimeSpan.FromSeconds(5));
+        string markup = Regex.Replace(twin, @"\\.|`[^`]*`", "", RegexOptions.None, Regex.InfiniteMatchTimeout);
         Assert.DoesNotContain("<img", markup, StringComparison.Ordinal);
         Assert.DoesNotContain("[x](", markup, StringComparison.Ordinal);
         Assert.DoesNotContain('\u202e', twin);
@@ -309,6 +309,6 @@ public sealed partial class CapacityReportTests : IDisposable
         return commas;
     }
 
-    [GeneratedRegex("<(?<close>/?)(?<name>[a-z][a-z0-9]*)(\\s[^>]*)?>", RegexOptions.ExplicitCapture, 5_000)]
+    [GeneratedRegex("<(?<close>/?)(?<name>[a-z][a-z0-9]*)(\\s[^>]*)?>", RegexOptions.ExplicitCapture, Timeout.Infinite)]
     private static partial Regex Tag();
 }

@@ -60,9 +60,9 @@ public partial class EventPageTests
         Assert.Equal(
             "   1.250000  validator-1   votes for validator-2 in term 3\n   1.250004  validator-2   receives <append>\n", EventPage.Text(Violated));
 
-    [GeneratedRegex("<tr[^>]*><td class=\"num\">.*</tr>", RegexOptions.CultureInvariant, 1000)]
+    [GeneratedRegex("<tr[^>]*><td class=\"num\">.*</tr>", RegexOptions.CultureInvariant, Timeout.Infinite)]
     private static partial Regex Rows();
 
-    [GeneratedRegex("value=\"(?<node>[^\"]+)\"", RegexOptions.CultureInvariant, 1000)]
+    [GeneratedRegex("value=\"(?<node>[^\"]+)\"", RegexOptions.CultureInvariant, Timeout.Infinite)]
     private static partial Regex Choices();
 }

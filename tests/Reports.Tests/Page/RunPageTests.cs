@@ -37,7 +37,7 @@ public partial class RunPageTests
     public void The_content_security_policy_allows_only_the_script_of_the_page()
     {
         string script = Regex.Match(Page, "<script>(?<body>.*?)</script>", RegexOptions.Singleline | RegexOptions.ExplicitCapture,
-            TimeSpan.FromSeconds(5)).Groups["body"].Value;
+            Regex.InfiniteMatchTimeout).Groups["body"].Value;
         string hash = Convert.ToBase64String(System.Security.Cryptography.SHA256.HashData(System.Text.Encoding.UTF8.GetBytes(script)));
 
         Assert.Contains($"script-src 'sha256-{hash}'", Page, StringComparison.Ordinal);
@@ -58,7 +58,7 @@ public partial class RunPageTests
     public void Every_opened_tag_is_closed()
     {
         string page = Regex.Replace(Page, "<(?<name>script|style)[^>]*>.*?</\\k<name>>", "",
-            RegexOptions.Singleline | RegexOptions.ExplicitCapture, TimeSpan.FromSeconds(5));
+            RegexOptions.Singleline | RegexOptions.ExplicitCapture, Regex.InfiniteMatchTimeout);
         Stack<string> open = new();
         foreach (Match tag in Tag().Matches(page))
         {
@@ -98,9 +98,9 @@ public partial class RunPageTests
         Assert.DoesNotContain("<img", page, StringComparison.Ordinal);
         Assert.DoesNotContain("<script>alert", page, StringComparison.Ordinal);
         Assert.DoesNotContain('\u202e', page);
-        Assert.Equal(2, Regex.Count(page, "<script", RegexOptions.None, TimeSpan.FromSeconds(5)));
+        Assert.Equal(2, Regex.Count(page, "<script", RegexOptions.None, Regex.InfiniteMatchTimeout));
         Assert.True(Regex.Count(page, "&lt;img src=x onerror=alert\\(1\\)&gt;&quot;&#39;", RegexOptions.None,
-            TimeSpan.FromSeconds(5)) > 12);
+            Regex.InfiniteMatchTimeout) > 12);
     }
 
     [Fact]
@@ -235,6 +235,6 @@ public partial class RunPageTests
         Assert.Equal(987, series.Rows.Max(r => r.FinalityP99));
     }
 
-    [GeneratedRegex("<(?<close>/?)(?<name>[a-z][a-z0-9]*)(\\s[^>]*)?>", RegexOptions.ExplicitCapture, 5_000)]
+    [GeneratedRegex("<(?<close>/?)(?<name>[a-z][a-z0-9]*)(\\s[^>]*)?>", RegexOptions.ExplicitCapture, Timeout.Infinite)]
     private static partial Regex Tag();
 }

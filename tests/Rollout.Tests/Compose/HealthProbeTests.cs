@@ -31,11 +31,9 @@ public sealed class HealthProbeTests : IDisposable
     [Requires("bash")]
     public async Task A_node_that_does_not_listen_makes_its_container_unhealthy()
     {
-        int port;
-        using (TcpListener gone = Answering("200 OK"))
-            port = PortOf(gone);
+        using var closed = new ClosedPort();
 
-        Assert.NotEqual(0, await ProbeAsync(port));
+        Assert.NotEqual(0, await ProbeAsync(closed.Address.Port));
     }
 
     [Requires("bash")]
@@ -53,20 +51,22 @@ public sealed class HealthProbeTests : IDisposable
     {
         var listener = new TcpListener(IPAddress.Loopback, 0);
         listener.Start();
-        _ = AnswerAsync(listener, status, check);
+        // The probe waits only a few seconds, and other tests may occupy the thread pool for longer.
+        _ = Task.Factory.StartNew(
+            () => Answer(listener, status, check), CancellationToken.None, TaskCreationOptions.LongRunning, TaskScheduler.Default);
         return listener;
     }
 
-    private static async Task AnswerAsync(TcpListener listener, string status, string check)
+    private static void Answer(TcpListener listener, string status, string check)
     {
-        using TcpClient client = await listener.AcceptTcpClientAsync();
+        using TcpClient client = listener.AcceptTcpClient();
         using var reader = new StreamReader(client.GetStream(), Encoding.ASCII);
-        Assert.Equal($"GET /q/health/{check} HTTP/1.1", await reader.ReadLineAsync());
-        while (await reader.ReadLineAsync() is { Length: > 0 })
+        Assert.Equal($"GET /q/health/{check} HTTP/1.1", reader.ReadLine());
+        while (reader.ReadLine() is { Length: > 0 })
         {
             // Reads the remaining request headers.
         }
-        await client.GetStream().WriteAsync(Encoding.ASCII.GetBytes($"HTTP/1.1 {status}\r\nContent-Length: 0\r\n\r\n"));
+        client.GetStream().Write(Encoding.ASCII.GetBytes($"HTTP/1.1 {status}\r\nContent-Length: 0\r\n\r\n"));
     }
 
     private async Task<int> ProbeAsync(params object[] words)

@@ -68,9 +68,9 @@ public sealed partial class GatewayConfigurationTests
     private static string Backend(string configuration, string name) =>
         configuration[configuration.IndexOf($"\nbackend {name}\n", StringComparison.Ordinal)..].Trim().Split("\n\n")[0];
 
-    [GeneratedRegex("[a-z]+-container-[0-9]+:", RegexOptions.CultureInvariant, 1000)]
+    [GeneratedRegex("[a-z]+-container-[0-9]+:", RegexOptions.CultureInvariant, Timeout.Infinite)]
     private static partial Regex Containers();
 
-    [GeneratedRegex("(?m)^    server (?<node>[a-z0-9-]+) ", RegexOptions.CultureInvariant, 1000)]
+    [GeneratedRegex("(?m)^    server (?<node>[a-z0-9-]+) ", RegexOptions.CultureInvariant, Timeout.Infinite)]
     private static partial Regex Servers();
 }

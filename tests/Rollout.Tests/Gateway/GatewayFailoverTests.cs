@@ -116,7 +116,7 @@ public sealed class GatewayFailoverTests : IAsyncLifetime
             IEnumerable<string> rows = table.Split('\n').Where(row => row.StartsWith("business,business-", StringComparison.Ordinal));
             if (rows.Count(row => row.Contains($",{state},", StringComparison.Ordinal)) == nodes)
                 return;
-            Assert.True(waited.Elapsed < TimeSpan.FromSeconds(40), table);
+            Assert.True(waited.Elapsed < Stuck.After, table);
         }
     }
 

@@ -115,6 +115,6 @@ public sealed partial class GatewayRoutingTests : IDisposable
         }
     }
 
-    [GeneratedRegex("(?m)^    server (?<node>[a-z0-9-]+) .*$", RegexOptions.CultureInvariant, 1000)]
+    [GeneratedRegex("(?m)^    server (?<node>[a-z0-9-]+) .*$", RegexOptions.CultureInvariant, Timeout.Infinite)]
     private static partial Regex Servers();
 }

@@ -73,6 +73,6 @@ public sealed partial class MonitoringTests
             .Select(t => t.GetProperty("expr").GetString()!)];
     }
 
-    [GeneratedRegex(@"\b(?:aurigraph_|process_)[a-z0-9_]+|\bup\b", RegexOptions.CultureInvariant, 1000)]
+    [GeneratedRegex(@"\b(?:aurigraph_|process_)[a-z0-9_]+|\bup\b", RegexOptions.CultureInvariant, Timeout.Infinite)]
     private static partial Regex Metrics();
 }

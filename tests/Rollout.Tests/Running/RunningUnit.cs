@@ -2,6 +2,7 @@ using System.Collections.Concurrent;
 using System.Diagnostics;
 using System.Net;
 using System.Net.Sockets;
+using Aurigraph.Testbed.Sessions;
 
 namespace Aurigraph.Rollout.Tests.Running;
 
@@ -30,7 +31,11 @@ internal sealed class RunningUnit : IAsyncDisposable
     public string Said => string.Join('\n', _said);
 
     /// <summary>A loopback address that no other test has, so that the ports of the rollout are free on it.</summary>
-    public static string NewAddress() => $"127.{Random.Shared.Next(2, 255)}.{Random.Shared.Next(256)}.{Random.Shared.Next(1, 255)}";
+    public static string NewAddress()
+    {
+        int unique = FreePorts.Find(1)!.Value; // No other process gets this number or the next one.
+        return $"127.1.{unique / 256}.{(unique % 256) + 1}";
+    }
 
     /// <summary>Starts a unit of <see cref="WithServers"/>. Its data stays in the folder of its host.</summary>
     /// <param name="written">The rollout.</param>

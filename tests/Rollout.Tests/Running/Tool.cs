@@ -5,7 +5,7 @@ namespace Aurigraph.Rollout.Tests.Running;
 /// <summary>Runs programs of this machine.</summary>
 internal static class Tool
 {
-    private static readonly TimeSpan Deadline = TimeSpan.FromSeconds(60);
+    private static readonly TimeSpan Deadline = Stuck.After;
 
     /// <summary>Runs a program and returns its exit code and output.</summary>
     public static async Task<(int ExitCode, string Said)> RunAsync(string name, string folder, params string[] arguments)

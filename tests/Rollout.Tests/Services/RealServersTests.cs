@@ -126,6 +126,6 @@ public sealed partial class RealServersTests
         return await command.ExecuteScalarAsync();
     }
 
-    [GeneratedRegex(":[0-9]+\"", RegexOptions.CultureInvariant, 1000)]
+    [GeneratedRegex(":[0-9]+\"", RegexOptions.CultureInvariant, Timeout.Infinite)]
     private static partial Regex Port();
 }

@@ -20,7 +20,7 @@ public sealed class YieldingRunnerTests
 
         await cancel.CancelAsync();
         start.Set();
-        await Task.WhenAll(first, last, direct).WaitAsync(TimeSpan.FromMinutes(1));
+        await Task.WhenAll(first, last, direct).WaitAsync(Stuck.After);
 
         await Assert.ThrowsAnyAsync<OperationCanceledException>(() => cancelled);
         Assert.Equal(["first", "direct", "last"], order);

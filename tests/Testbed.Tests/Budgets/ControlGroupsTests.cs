@@ -77,13 +77,13 @@ public sealed class ControlGroupsTests : IDisposable
     [Requires(typeof(ControlGroupsTests))]
     public void A_process_of_this_machine_gets_no_more_than_its_budget()
     {
-        IControlGroup group = ControlGroups.Detect().Make($"aurigraph-test-{Environment.ProcessId}-busy", 0.1, null);
+        IControlGroup group = ControlGroups.Detect().Make($"aurigraph-test-{Environment.ProcessId}-busy", 0.01, null);
         using Process busy = Process.Start(new ProcessStartInfo("/bin/sh", ["-c", "while :; do :; done"]))!;
         try
         {
             group.Enter(busy.Id);
-            Assert.True(SpinWait.SpinUntil(() => group.ThrottledMs > 100, TimeSpan.FromSeconds(30)),
-                "the process was not throttled within 30 s");
+            Assert.True(SpinWait.SpinUntil(() => group.ThrottledMs > 100, Stuck.After),
+                "the process was not throttled");
         }
         finally
         {

@@ -24,7 +24,7 @@ public sealed class MemberLinkTests
 
         _link.End("it was cut off");
 
-        await sending.WaitAsync(TimeSpan.FromMinutes(1));
+        await sending.WaitAsync(Stuck.After);
         Assert.Equal("it was cut off", await _link.Ended);
     }
 
