@@ -56,7 +56,7 @@ internal sealed class PaymentSender(
         (Outcome.Applied, _) or (_, Earlier.Applied) => Fate.Paid,
         (Outcome.Uncovered, _) or (_, Earlier.Uncovered) => Fate.Uncovered,
         (_, Earlier.Other) => Fate.NonceTaken,
-        (Outcome.Invalid, _) => Fate.Invalid,
+        (Outcome.Invalid, _) or (_, Earlier.Invalid) => Fate.Invalid,
         _ => null,
     };
 

@@ -98,8 +98,11 @@ public sealed class ActorSystemTests() : Akka.TestKit.Xunit2.TestKit(Configurati
         Assert.IsType<InvariantException>(Assert.Single(_probe.Failures).Cause);
     }
 
-    private TestActorRef<AdmissionActor> Admission(OriginSettings origin) =>
-        Start(() => new AdmissionActor(_settings with { Origin = origin }, Ports(), new Mempool(origin), TestActor), "admission");
+    private TestActorRef<AdmissionActor> Admission(OriginSettings origin)
+    {
+        var room = new AdmissionRoom(_settings.Self, origin, new CountedMemory());
+        return Start(() => new AdmissionActor(_settings with { Origin = origin }, Ports(), room, TestActor), "admission");
+    }
 
     private TestActorRef<TActor> Start<TActor>(Func<TActor> create, string name)
         where TActor : ActorBase => ActorOfAsTestActorRef<TActor>(Actors.Of(create), name);

@@ -32,11 +32,14 @@ internal sealed class NodeActor : UntypedActor
             IActorRef batching = Context.ActorOf(
                 Actors.Of(() => new BatchingActor(settings, ports, link.Origin) { Agreement = peers?.Agreement }), "batching");
             link.Batching = batching;
-            var mempool = new Mempool(settings.Origin);
-            link.Mempool = mempool;
-            var version = new VersionWait(() => peers?.Agreement?.AllowsCalls ?? true, settings.Constants);
+            var room = new AdmissionRoom(settings.Self, settings.Origin, ports.Memory);
+            var version = new VersionWait(needed => peers?.Agreement?.Uses(needed) ?? true, settings.Constants)
+            {
+                HasRecords = settings.Records.HasRecords,
+            };
             link.Admission = Context.ActorOf(
-                Actors.Of(() => new AdmissionActor(settings, ports, mempool, batching) { Version = version }), "admission");
+                Actors.Of(() => new AdmissionActor(settings, ports, room, batching) { Version = version }), "admission");
+            link.Mempool = room; // Last, because other threads submit as soon as they find room.
         }
         if (settings.IsValidator)
             StartValidator(ports.Log.DiskGeneration);

@@ -12,7 +12,7 @@ using Aurigraph.Units;
 namespace Aurigraph.Node;
 
 /// <summary>The entry points of one incarnation of a node.</summary>
-public sealed class NodeEntry
+public sealed class NodeEntry : IAdmissionRoom
 {
     private readonly NodeLink _link;
     private readonly NodeId _self;
@@ -50,16 +50,24 @@ public sealed class NodeEntry
     public INetworkReceiver Receiver => (INetworkReceiver?)Peers ?? _link;
 
     /// <summary>Submits client transactions. The node must admit them (see <see cref="NodeSettings.IsOrigin"/>); one that has not started
-    /// yet rejects them as unreachable. When the mempool is full, they are refused here, without a message to an actor.</summary>
+    /// yet rejects them as unreachable. When the mempool is full, those without room are refused here, without a message to an
+    /// actor.</summary>
     public void Submit(TransactionGroup group)
     {
         if (_link.Mempool is not { } mempool)
             _probe.On(new Rejected(_self, RejectionReason.Unreachable, group, group.Count));
-        else if (mempool.IsFull)
+        else if (!group.HasRoom && mempool.IsFull)
             _probe.On(new Rejected(_self, RejectionReason.Overloaded, group, group.Count));
         else
             _link.Admission.Tell(new Submission(group));
     }
+
+    /// <inheritdoc/>
+    RejectionReason? IAdmissionRoom.TryTake(int count, long bytes) =>
+        _link.Mempool is { } mempool ? mempool.TryTake(count, bytes) : RejectionReason.Unreachable;
+
+    /// <inheritdoc/>
+    void IAdmissionRoom.Free(int count, long bytes) => _link.Mempool!.Free(count, bytes);
 
     private IActorRef Ledger => _self.Role == NodeRole.Validator ? _link.Replica : _link.StreamSubscriber;
 

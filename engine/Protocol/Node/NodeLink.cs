@@ -27,7 +27,7 @@ internal sealed class NodeLink(NodeSettings settings, INetworkPort network) : IN
     public long IgnoredCount { get; private set; }
 
     /// <summary>The limits of the mempool; null if the node does not admit transactions.</summary>
-    public Admission.Mempool? Mempool { get; set; }
+    public Admission.AdmissionRoom? Mempool { get; set; }
 
     /// <summary>What the origin tells the subscriber about the bodies that it has sent.</summary>
     public Batches.OwnBodies OwnBodies { get; } = new();

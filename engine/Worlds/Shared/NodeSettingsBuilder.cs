@@ -127,7 +127,7 @@ public sealed class NodeSettingsBuilder
         BatchDelay = _experiment.Batching.MaxDelay,
         BatchesUnderWay = _experiment.Batching.Policy == BatchingPolicy.Waiting ? _experiment.Batching.UnderWay : 0,
         RequestsCost = _experiment.Costs.RequestPerTransactionNs > 0,
-        KeepsOrder = _experiment.Storage.Nonces == NonceRule.Ordered,
+        KeepsOrder = _experiment.Storage.Nonces == NonceRule.Ordered || _experiment.OwnApplication() is not null,
         HasSerialSection = _experiment.Costs.SerialNs(_validators.Count) > 0,
         Window = _window,
         CreditDelay = LoadWindows.CreditDelay(_origins.Count) * _experiment.Live.Slowdown,

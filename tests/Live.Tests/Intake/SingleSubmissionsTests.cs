@@ -67,10 +67,10 @@ public sealed class SingleSubmissionsTests
     public void Streams_take_their_memory_from_the_room_of_transactions()
     {
         Assert.True(_entrance.Calls.TryOpenStream(500));
-        Assert.Equal(8_500, _entrance.Reserve(10_000));
+        Assert.Equal(8_500, _entrance.Reserve(new int[10_001], out _));
 
         Assert.True(_entrance.Calls.TryResizeStream(-500));
-        Assert.Equal(1_500, _entrance.Reserve(10_000));
+        Assert.Equal(1_500, _entrance.Reserve(new int[10_001], out _));
     }
 
     [Fact]

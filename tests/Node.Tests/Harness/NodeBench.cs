@@ -1,4 +1,5 @@
 using Akka.Actor;
+using Aurigraph.Node.Admission;
 using Aurigraph.Node.Batches;
 using Aurigraph.Node.Operations;
 using Aurigraph.Node.Ports;
@@ -46,6 +47,8 @@ internal sealed class NodeBench : IDisposable
     public RecordedProbe Probe { get; } = new();
 
     public RecordedClients Clients { get; } = new();
+
+    public IAdmissionRoom Room => _entry!;
 
     /// <summary>The other validators.</summary>
     public IEnumerable<NodeId> Peers => Settings.Validators.Where(v => v != Settings.Self);

@@ -1,3 +1,4 @@
+using Aurigraph.Applications;
 using Aurigraph.Node.Ledger;
 using Aurigraph.Node.Transactions;
 using TransferOutcome = Aurigraph.Node.Ledger.TransferOutcome;
@@ -25,7 +26,7 @@ public sealed class ExecutedTransfersTests
             Assert.Equal(
                 Enumerable.Range(1, added).Select(n => n <= forgotten ? EarlierTransfer.Unknown
                     : n % 2 == 0 ? EarlierTransfer.Applied : EarlierTransfer.Uncovered),
-                Enumerable.Range(1, added).Select(n => executed.Before(Numbered(n))));
+                Enumerable.Range(1, added).Select(n => executed.Before(Numbered(n)).Earlier));
         }
 
         static Transfer Numbered(int number) => new(699_999_999 - (number % 400), 699_999_999, number, (ulong)(number / 400));
@@ -40,9 +41,9 @@ public sealed class ExecutedTransfersTests
         executed.Add(invalid, TransferOutcome.Invalid);
 
         Transfer[] others = [invalid with { Nonce = 4 }, paid with { Nonce = 5 }, paid with { Amount = 3 + (1L << 40) }];
-        Assert.All(others, other => Assert.Equal(EarlierTransfer.Other, executed.Before(other)));
+        Assert.All(others, other => Assert.Equal(EarlierTransfer.Other, executed.Before(other).Earlier));
         Transfer[] unknown = [invalid, paid with { From = 1 + (1L << 30) }, paid with { Nonce = 4 + (1UL << 40) }];
-        Assert.All(unknown, other => Assert.Equal(EarlierTransfer.Unknown, executed.Before(other)));
+        Assert.All(unknown, other => Assert.Equal(EarlierTransfer.Unknown, executed.Before(other).Earlier));
     }
 
     [Fact]
@@ -53,7 +54,33 @@ public sealed class ExecutedTransfersTests
         for (int amount = 0; amount < 1_000; amount++)
             executed.Add(new Transfer(1, 2, amount, 0), TransferOutcome.Applied);
 
-        Assert.Equal(EarlierTransfer.Applied, executed.Before(new Transfer(1, 2, 0, 0)));
-        Assert.Equal(EarlierTransfer.Unknown, executed.Before(new Transfer(1, 3, 0, 0)));
+        Assert.Equal(EarlierTransfer.Applied, executed.Before(new Transfer(1, 2, 0, 0)).Earlier);
+        Assert.Equal(EarlierTransfer.Unknown, executed.Before(new Transfer(1, 3, 0, 0)).Earlier);
+    }
+
+    [Theory]
+    [InlineData(true, TransferOutcome.Applied, EarlierTransfer.Applied, ushort.MaxValue)]
+    [InlineData(true, TransferOutcome.Uncovered, EarlierTransfer.Uncovered, 4)]
+    [InlineData(true, TransferOutcome.Invalid, EarlierTransfer.Invalid, 0)]
+    [InlineData(true, TransferOutcome.NoTransfer, EarlierTransfer.NoTransfer, 0)]
+    [InlineData(false, TransferOutcome.Uncovered, EarlierTransfer.Uncovered, 4)]
+    [InlineData(false, TransferOutcome.Invalid, EarlierTransfer.Invalid, 0)]
+    public void Only_a_copy_of_a_call_learns_its_outcome_and_result_code(
+        bool hasNonces, TransferOutcome outcome, EarlierTransfer earlier, ushort code)
+    {
+        var executed = new ExecutedTransfers(10, Ordered with { HasNonces = hasNonces });
+        Transfer first = HeadOfCall(kind: 1, data: 1, size: 64);
+        executed.Add(first, outcome, code);
+
+        Assert.Equal((earlier, code), executed.Before(first));
+        Transfer[] others = [HeadOfCall(65, 1, 64), HeadOfCall(1, 2, 64), HeadOfCall(1, 1, 65), first with { To = code }];
+        Assert.All(others, other => Assert.Equal((hasNonces ? EarlierTransfer.Other : EarlierTransfer.Unknown, 0), executed.Before(other)));
+    }
+
+    private static Transfer HeadOfCall(int kind, byte data, int size)
+    {
+        byte[] bytes = new byte[size];
+        Call.Write(bytes, new Transaction { Kind = kind, Signer = 699_999_999, Data = [data] }, nonce: 9);
+        return Transfer.Read(bytes);
     }
 }

@@ -4,21 +4,21 @@ using Aurigraph.Node.Dissemination;
 using Aurigraph.Node.Events;
 using Aurigraph.Node.Ports;
 using Aurigraph.Node.Transactions;
-using Aurigraph.Units;
 
 namespace Aurigraph.Node.Admission;
 
 /// <summary>Admits client transactions: enforces the limits of the mempool, receives requests, checks signatures, and runs the serial
 /// section for one group at a time. Passes admitted transactions to batching. A transaction counts in the mempool from submission until it
-/// is final, which also limits the queue for the serial section.</summary>
-internal sealed class AdmissionActor(NodeSettings settings, NodePorts ports, Mempool mempool, IActorRef batching) : UntypedActor
+/// is final, which also limits the queue for the serial section. A group that <see cref="TransactionGroup.HasRoom"/> is never refused for
+/// lack of it.</summary>
+internal sealed class AdmissionActor(NodeSettings settings, NodePorts ports, AdmissionRoom room, IActorRef batching) : UntypedActor
 {
     private readonly OriginSettings _settings = settings.Origin;
     private readonly Queue<TransactionGroup> _waitingForLock = new();
     private bool _isLocked;
 
     /// <summary>By default, the network has no versions.</summary>
-    public VersionWait Version { get; init; } = new(() => true);
+    public VersionWait Version { get; init; } = new(_ => true);
 
     // The groups that are being checked; null if they may overtake each other. The mempool bounds them.
     private readonly Turns<SignaturesChecked>? _turns = settings.Origin.KeepsOrder ? new() : null;
@@ -48,7 +48,7 @@ internal sealed class AdmissionActor(NodeSettings settings, NodePorts ports, Mem
                 AcquireLock();
                 break;
             case BatchSettled settled:
-                Free(settled.Count, settled.Bytes);
+                room.Free(settled.Count, settled.Bytes);
                 break;
             default:
                 Unhandled(message);
@@ -58,25 +58,26 @@ internal sealed class AdmissionActor(NodeSettings settings, NodePorts ports, Mem
 
     private void Admit(TransactionGroup group)
     {
-        int taken = (int)Math.Clamp(mempool.FreeTransactions, 0, group.Count);
-        long bytes = group.BytesOfFirst(taken, _settings.TransactionBytes);
-        if (!mempool.HasRoomForSizes(taken, bytes))
-            taken = 0;
-        if (taken < group.Count)
-            ports.Probe.On(new Rejected(settings.Self, RejectionReason.Overloaded, group, group.Count - taken));
-        if (taken == 0)
+        if ((group.HasRoom ? group : TakeRoom(group)) is not { } admitted)
             return;
-        if (!ports.Memory.TryTake(MemoryAccount.Mempool, bytes))
-        {
-            ports.Probe.On(new Rejected(settings.Self, RejectionReason.Memory, group.Take(taken), taken));
-            return;
-        }
-        mempool.Take(taken, bytes);
-        TransactionGroup admitted = group.Take(taken);
         if (!Version.TryHold(admitted))
             Receive(admitted);
         else if (Version.Count == 1)
             CheckVersionLater();
+    }
+
+    /// <summary>Returns the first transactions of a group that find room, or null for none. It rejects the others.</summary>
+    private TransactionGroup? TakeRoom(TransactionGroup group)
+    {
+        int count = (int)Math.Clamp(room.FreeTransactions, 0, group.Count);
+        RejectionReason? obstacle =
+            count == 0 ? RejectionReason.Overloaded : room.TryTake(count, group.BytesOfFirst(count, _settings.TransactionBytes));
+        int surplus = obstacle == RejectionReason.Overloaded ? group.Count : group.Count - count;
+        if (surplus > 0)
+            ports.Probe.On(new Rejected(settings.Self, RejectionReason.Overloaded, group, surplus));
+        if (obstacle == RejectionReason.Memory)
+            ports.Probe.On(new Rejected(settings.Self, RejectionReason.Memory, group.Take(count), count));
+        return obstacle is null ? group.Take(count) : null;
     }
 
     private void CheckVersionLater() =>
@@ -86,13 +87,12 @@ internal sealed class AdmissionActor(NodeSettings settings, NodePorts ports, Mem
 
     private void Receive(TransactionGroup admitted)
     {
-        (int taken, long bytes) = (admitted.Count, BytesOf(admitted));
         if (!Version.Allows(admitted))
         {
-            ports.Probe.On(new Rejected(settings.Self, RejectionReason.Unreachable, admitted, taken));
-            Free(taken, bytes);
+            RejectForVersion(admitted);
             return;
         }
+        (int taken, long bytes) = (admitted.Count, BytesOf(admitted));
         long turn = _turns?.Begin() ?? 0;
         if (_settings.RequestsCost)
             ports.Compute.Run(
@@ -100,6 +100,20 @@ internal sealed class AdmissionActor(NodeSettings settings, NodePorts ports, Mem
                 Self, new RequestsReceived(admitted, turn));
         else
             Check(admitted, turn);
+    }
+
+    /// <summary>The endpoints check the version for all clients but a load driver. The entrance may have gathered a driver's calls with
+    /// the transactions of others, which must not be refused after their clients have had an answer.</summary>
+    private void RejectForVersion(TransactionGroup group)
+    {
+        if (group is { HasRoom: true, Count: > 1 })
+        {
+            for (int i = 0; i < group.Count; i++)
+                Receive(group.Part(i, 1).Detached());
+            return;
+        }
+        ports.Probe.On(new Rejected(settings.Self, RejectionReason.Unreachable, group, group.Count));
+        room.Free(group.Count, BytesOf(group));
     }
 
     private void Check(TransactionGroup admitted, long turn)
@@ -156,7 +170,7 @@ internal sealed class AdmissionActor(NodeSettings settings, NodePorts ports, Mem
             else
             {
                 ports.Probe.On(new Rejected(settings.Self, RejectionReason.Invalid, part, part.Count));
-                Free(part.Count, BytesOf(part));
+                room.Free(part.Count, BytesOf(part));
             }
             from = to;
         }
@@ -181,14 +195,6 @@ internal sealed class AdmissionActor(NodeSettings settings, NodePorts ports, Mem
         ports.Compute.Run(
             new ComputeJob(ComputeKind.SerialSection, next.Count, BytesOf(next), 1),
             Self, new LockReleased(next));
-    }
-
-    private void Free(int count, long bytes)
-    {
-        mempool.Free(count, bytes);
-        if (mempool.Transactions < 0)
-            throw new InvariantException(settings.Self, $"the mempool freed {-mempool.Transactions} transactions more than it held");
-        ports.Memory.Release(MemoryAccount.Mempool, bytes);
     }
 
     private sealed record RequestsReceived(TransactionGroup Group, long Turn);

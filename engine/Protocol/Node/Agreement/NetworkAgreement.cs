@@ -87,15 +87,8 @@ public sealed class NetworkAgreement : IChore
     /// knows it from its founders, and the other nodes hear it from a validator.</summary>
     public Task<long> Ledger => _ledger.Task;
 
-    /// <summary>Whether all nodes have promised to read calls, so that they may enter the log.</summary>
-    public bool AllowsCalls
-    {
-        get
-        {
-            lock (_gate)
-                return _stored.State >= _versionForCalls;
-        }
-    }
+    /// <summary>Whether all nodes have promised to read every call of this node's scenario, so that they may enter the log.</summary>
+    public bool AllowsCalls => Uses(_versionForCalls);
 
     /// <summary>Whether all nodes have promised to check digests that are BLAKE3 hashes.</summary>
     internal bool AllowsBlake3
@@ -108,6 +101,13 @@ public sealed class NetworkAgreement : IChore
     }
 
     private int Newest => _settings.Peers.NewestVersion;
+
+    /// <summary>Whether the network uses at least this protocol version.</summary>
+    internal bool Uses(int version)
+    {
+        lock (_gate)
+            return _stored.State >= version;
+    }
 
     /// <inheritdoc cref="AgreementRules.LaneUp"/>
     public void LaneUp(NodeId peer, int version) => Change(() =>

@@ -66,6 +66,9 @@ public sealed class TransactionGroup
     /// <summary>Whether an endpoint of this node has already found all signatures valid.</summary>
     public bool IsVerified { get; set; }
 
+    /// <summary>Whether the submitter has already taken their <see cref="Admission.IAdmissionRoom">room in the node</see>.</summary>
+    public bool HasRoom { get; init; }
+
     /// <summary>When the group was admitted: the end of its admission phase.</summary>
     public VirtualTime AdmittedAt { get; internal set; }
 
@@ -116,6 +119,7 @@ public sealed class TransactionGroup
             AdmittedAt = AdmittedAt,
             Attempt = Attempt,
             IsVerified = IsVerified,
+            HasRoom = HasRoom,
             GatheredFor = GatheredFor,
         };
     }
@@ -133,6 +137,7 @@ public sealed class TransactionGroup
             AdmittedAt = AdmittedAt,
             Attempt = Attempt,
             IsVerified = IsVerified,
+            HasRoom = HasRoom,
             GatheredFor = GatheredFor,
         };
     }

@@ -2,11 +2,12 @@ using Aurigraph.Node.Transactions;
 
 namespace Aurigraph.Node.Intake;
 
-/// <summary>Keeps the transactions of a client's stream from overtaking one that the node has refused for lack of room: with ordered nonces
-/// they would make its nonce too old. The stream takes nothing until the client sends that transaction again. Pure.</summary>
-public sealed class StreamOrder
+/// <summary>Keeps the transactions of a client's stream from overtaking one that the node has refused for the moment. They could make its
+/// ordered nonce too old, or depend on what it does. The stream takes nothing until the client sends it again. Pure.</summary>
+/// <param name="ordersNonces">Whether payer and nonce identify a transaction.</param>
+public sealed class StreamOrder(bool ordersNonces = true)
 {
-    private (long Payer, ulong Nonce)? _awaited;
+    private Transfer? _awaited;
 
     /// <summary>The node has refused the next transaction of the stream, and may take it later.</summary>
     public void OnRefused(ReadOnlySpan<byte> transaction) => _awaited = KeyOf(transaction);
@@ -31,9 +32,13 @@ public sealed class StreamOrder
         return count;
     }
 
-    private static (long Payer, ulong Nonce) KeyOf(ReadOnlySpan<byte> transaction)
+    /// <summary>Without ordered nonces, different calls may have the same nonce, and the node draws one for a deployment that has
+    /// none.</summary>
+    private Transfer KeyOf(ReadOnlySpan<byte> transaction)
     {
         var head = Transfer.Read(transaction);
-        return (head.From, head.Nonce);
+        if (ordersNonces)
+            return head with { To = 0, Amount = 0 };
+        return ContractDeployment.IsMarked(transaction) ? head with { Nonce = 0 } : head;
     }
 }

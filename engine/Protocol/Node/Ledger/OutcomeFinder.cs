@@ -28,16 +28,23 @@ internal sealed class OutcomeFinder(NodeId self, AccountSettings accounts, int k
             if (TakesNext(execution.Skipped, ref skipped, i))
             {
                 if (isOwn)
-                    results[i] = new TransferResult(WhySkipped(execution, i), _executed.Before(transfer));
+                    results[i] = ResultOfSkipped(transfer, WhySkipped(execution, i));
                 continue;
             }
             TransferOutcome outcome = execution.Executor is not null ? execution.Outcomes[i - skipped]
                 : TakesNext(execution.Failed, ref failed, i - skipped) ? WhyFailed(transfer, accounts) : TransferOutcome.Applied;
-            _executed.Add(transfer, outcome);
+            ushort code = codes.IsEmpty ? default : codes[i - skipped];
+            _executed.Add(transfer, outcome, code);
             if (isOwn)
-                results[i] = new TransferResult(outcome) { Code = codes.IsEmpty ? default : codes[i - skipped] };
+                results[i] = new TransferResult(outcome) { Code = code };
         }
         return results;
+    }
+
+    private TransferResult ResultOfSkipped(in Transfer transfer, TransferOutcome outcome)
+    {
+        (EarlierTransfer earlier, ushort code) = _executed.Before(transfer);
+        return new TransferResult(outcome, earlier) { Code = code };
     }
 
     private static ExecutedTransfers NewRing(AccountSettings accounts, int kept, NodeConstants constants)

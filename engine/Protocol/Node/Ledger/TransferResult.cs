@@ -5,7 +5,8 @@ namespace Aurigraph.Node.Ledger;
 /// <param name="Earlier">For one that was skipped: what came before it.</param>
 public readonly record struct TransferResult(TransferOutcome Outcome, EarlierTransfer Earlier = EarlierTransfer.Unknown)
 {
-    /// <summary>The result code that the application gave an applied or declined call; 0 for none.</summary>
+    /// <summary>The result code that the application gave an applied or declined call, or the earlier copy of a skipped one; 0 for
+    /// none.</summary>
     public ushort Code { get; init; }
 
     /// <summary>Whether the ledger left it out because of an earlier transaction.</summary>
@@ -54,4 +55,10 @@ public enum EarlierTransfer : byte
 
     /// <summary>It had another payee or amount.</summary>
     Other = 3,
+
+    /// <summary>It was the same call, and was invalid.</summary>
+    Invalid = 4,
+
+    /// <summary>It was the same deployment.</summary>
+    NoTransfer = 5,
 }

@@ -31,10 +31,11 @@ internal sealed class BatchCall(EndpointContext node, ClientStream<Batch> batche
     private readonly NodeEntrance _entrance = node.View.Entrance ?? throw new ArgumentException("The node admits nothing.", nameof(node));
     private readonly NodeIdentity _identity = node.View.Identity;
     private readonly VersionCheck _versions = new(node.View);
-    private readonly StreamRefusals _order = new(node.View.Identity.OrdersNonces, node.Settings);
+    private readonly StreamRefusals _order = new(node.View.Identity, node.Settings);
 
-    // Why the network cannot take the calls of the present batch; null if it can.
-    private Refusal? _oldVersion;
+    // Why the network cannot take the calls of the present batch, without keys and with them; null if it can.
+    private Refusal? _oldForCalls;
+    private Refusal? _oldForKeys;
 
     private int Size => _identity.TransactionSize + _identity.SignatureSize;
 
@@ -87,7 +88,9 @@ internal sealed class BatchCall(EndpointContext node, ClientStream<Batch> batche
     private async ValueTask TakeAllAsync(Batch batch, ulong number)
     {
         Present.Open(batch.Transactions.Memory);
-        _oldVersion = Present.HasCalls && !IsOfLoadDriver(batch) ? _versions.RefusalOfCalls() : null;
+        bool checksVersion = Present.HasCalls && !IsOfLoadDriver(batch);
+        _oldForCalls = checksVersion ? _versions.RefusalOfCalls(withKeys: false) : null;
+        _oldForKeys = checksVersion && _identity.Calls.Records.HasRecords ? _versions.RefusalOfCalls(withKeys: true) : null;
         int count = Present.Count;
         if (!Present.IsWhole)
         {
@@ -107,14 +110,16 @@ internal sealed class BatchCall(EndpointContext node, ClientStream<Batch> batche
         if (first > 0)
             await answers.UntilTakenAsync(batches.Ends).ConfigureAwait(false);
         (int length, Refusal? fault) = Present.Alike(first, FaultOf);
-        if (fault is null && _order.CountOvertaking(Present.BytesOf(first, length).Span, Size) is > 0 and int ahead)
+        bool isValid = fault is null || RejectionReplies.IsTemporary(fault);
+        if (isValid && _order.CountOvertaking(Present.BytesOf(first, length).Span, Size) is > 0 and int ahead)
         {
-            (length, fault) = (ahead, StreamRefusals.Overtaking);
             _entrance.Refuse(ahead, RejectionReason.Overloaded);
+            answers.Refuse(number, first, ahead, StreamRefusals.Overtaking);
+            return ahead;
         }
         if (fault is null)
             return await SubmitAsync(batch, number, first, length).ConfigureAwait(false);
-        answers.Refuse(number, first, length, fault);
+        Refuse(batch, number, first, length, fault);
         return length;
     }
 
@@ -137,7 +142,8 @@ internal sealed class BatchCall(EndpointContext node, ClientStream<Batch> batche
         if (ContractDeployment.IsMarked(transfer))
             return Wrong("it deploys a contract", "only transfers in a batch; deploy with Submit");
         return TransactionBytes.FaultOf(transfer, _identity) is { } fault ? Wrong(fault.Error, fault.Expected)
-            : Call.IsMarked(transfer) ? _oldVersion : null;
+            : Call.HasKeys(transfer) ? _oldForKeys
+            : Call.IsMarked(transfer) ? _oldForCalls : null;
     }
 
     /// <summary>Submits as many transfers as find room, and returns their number. If none does in time, the node rejects all.</summary>
@@ -146,27 +152,26 @@ internal sealed class BatchCall(EndpointContext node, ClientStream<Batch> batche
         TimeProvider clock = node.Settings.Clock;
         long[] due = DueTimes(batch, first, count);
         long began = clock.GetTimestamp();
-        int room;
-        while ((room = IsCutOff(batch) ? 0 : Present.TrySubmit(first, due, taken => answers.Expect(number, first, taken))) == 0)
+        while (true)
         {
-            RejectionReason reason = IsCutOff(batch) ? RejectionReason.Unreachable : _entrance.Obstacle;
+            bool isCutOff = !IsOfLoadDriver(batch) && _entrance.IsCutOff();
+            if (!isCutOff && Present.TrySubmit(first, due, taken => answers.Expect(number, first, taken)) is > 0 and int room)
+                return room;
+            RejectionReason reason = isCutOff ? RejectionReason.Unreachable : Present.Obstacle;
             if (reason == RejectionReason.Unreachable || batches.Ends.IsCancellationRequested
                 || clock.GetElapsedTime(began) >= node.Settings.SubmissionTimeout)
             {
-                Reject(batch, number, first, count, reason);
+                _entrance.Refuse(count, reason);
+                Refuse(batch, number, first, count, RejectionReplies.Of(reason));
                 return count;
             }
             await Task.Delay(Recheck, clock, CancellationToken.None).ConfigureAwait(false);
         }
-        return room;
     }
 
-    private bool IsCutOff(Batch batch) => !IsOfLoadDriver(batch) && _entrance.IsCutOff();
-
-    private void Reject(Batch batch, ulong number, int first, int count, RejectionReason reason)
+    /// <summary>Answers for transfers whose turn it was. If they may come again, the stream waits for them.</summary>
+    private void Refuse(Batch batch, ulong number, int first, int count, Refusal refusal)
     {
-        _entrance.Refuse(count, reason);
-        Refusal refusal = RejectionReplies.Of(reason);
         // The load driver never sends a transfer again, so its stream has nothing to wait for.
         if (!IsOfLoadDriver(batch))
             refusal = _order.OnRefused(Present.BytesOf(first, 1).Span, refusal);

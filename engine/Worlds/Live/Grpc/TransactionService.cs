@@ -62,7 +62,7 @@ internal sealed class TransactionService(EndpointContext node) : V11.Transaction
             await using StreamMemory room = RoomFor(context);
             using ClientStream<SubmitRequest> requests = new(node, requestStream, room, context);
             await using SubmitWindow window = new(node, _memory, requests, Paced(responseStream, context));
-            StreamRefusals order = new(node.View.Identity.OrdersNonces, node.Settings);
+            StreamRefusals order = new(node.View.Identity, node.Settings);
             while (await requests.ReadAsync().ConfigureAwait(false) is { } request)
             {
                 Task<SubmitResult> deciding = Decide(request, order, context, out bool overtakes);

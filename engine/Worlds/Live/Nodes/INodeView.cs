@@ -104,6 +104,9 @@ public sealed record NodeIdentity
     /// <summary>The same as a value of <c>storage.nonces</c>.</summary>
     public string NonceRule => OrdersNonces ? "ordered" : "any";
 
+    /// <summary>Whether the transactions of a stream are executed in their order. Ordered nonces imply that.</summary>
+    public bool KeepsOrder { get => field || OrdersNonces; init; }
+
     /// <summary>For how many of the network's last transfers the node can tell a client what became of them.</summary>
     public int KeptOutcomes { get; init; }
 }

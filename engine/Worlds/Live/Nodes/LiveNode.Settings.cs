@@ -8,7 +8,6 @@ using Aurigraph.Live.Threads;
 using Aurigraph.Live.Time;
 using Aurigraph.NetworkModels;
 using Aurigraph.Node;
-using Aurigraph.Node.Admission;
 using Aurigraph.Node.Batches;
 using Aurigraph.Node.Ledger;
 using Aurigraph.Node.Ports;
@@ -31,11 +30,6 @@ internal sealed partial class LiveNode
     /// <summary>The part of its container's memory within which a node counts its accounts.</summary>
     private static ByteCount CountedShare(Container container) =>
         new(Math.Max(1, (container.Memory - container.FixedMemory).Bytes) / container.Nodes.Count);
-
-    /// <summary>The actors reject what exceeds the counted memory, but only when later transactions of a stream are already on their way.
-    /// Where order matters, the gate therefore keeps the mempool within the half that bodies leave free.</summary>
-    private static long MempoolCapacityOf(OriginSettings origin, Container container) => Math.Min(Mempool.CapacityOf(origin),
-        origin.KeepsOrder ? Math.Max(1, CountedShare(container).Bytes / 2 / origin.MeanBytes) : long.MaxValue);
 
     private NodeSettings SettingsOf(ExperimentDefinition experiment, Container container)
     {
@@ -135,6 +129,7 @@ internal sealed partial class LiveNode
         Accounts = experiment.Workload.Accounts.Count,
         Calls = LedgerSetup.CallsOf(experiment, settings.Origin),
         OrdersNonces = experiment.Storage.Nonces == NonceRule.Ordered,
+        KeepsOrder = settings.Origin.KeepsOrder,
         KeptOutcomes = settings.IsOrigin && Executes(settings) ? Math.Max(settings.KeptOutcomes, RecentTransfers.Capacity) : 0,
     };
 

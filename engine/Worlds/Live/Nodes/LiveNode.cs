@@ -15,6 +15,7 @@ using Aurigraph.Live.Services;
 using Aurigraph.Live.Threads;
 using Aurigraph.Live.Time;
 using Aurigraph.Node;
+using Aurigraph.Node.Admission;
 using Aurigraph.Node.Agreement;
 using Aurigraph.Node.Batches;
 using Aurigraph.Node.Calls;
@@ -194,7 +195,7 @@ internal sealed partial class LiveNode : IAsyncDisposable
             Id, _shared.Budget.OpenTransactions, AdmissionGate.HorizonOf(experiment),
             journal is null ? probe : new ProbeChain(journal, probe))
         {
-            MempoolCapacity = MempoolCapacityOf(settings.Origin, container),
+            MempoolCapacity = Mempool.CapacityOf(settings.Origin),
         };
         var memory = new CountedMemory(CountedShare(container));
         OperationSessions? operations =
@@ -232,6 +233,7 @@ internal sealed partial class LiveNode : IAsyncDisposable
             {
                 Calls = CallMemory.Of(_shared.Budget),
                 Connections = connections,
+                Room = entry,
                 Bodies = entry.Bodies,
                 IsCutOff = () => peers.Readiness.Judge().IsCutOff,
             };

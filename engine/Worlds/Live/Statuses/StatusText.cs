@@ -22,6 +22,7 @@ internal static class StatusText
     /// node's later admission wins, and a rejection never replaces what another node has pending. Times of two nodes are never
     /// compared.</para></summary>
     public const string Merge = """
+        local function knowsEarlier(node) return string.find(node, '/[^/]+/[^/]') ~= nil end
         local kept
         for i, key in ipairs(KEYS) do
           kept = redis.call('GET', key)
@@ -29,7 +30,9 @@ internal static class StatusText
           local oldRank, oldNode, oldAt = string.match(kept or '', '^(%d) (%S+) (%d+) ')
           local isAhead
           if not oldRank then isAhead = true
-            elseif rank == '4' and string.find(node, '/applied/') and string.find(oldNode, '/uncovered/') then isAhead = true
+          elseif rank == '4' and string.find(node, '/applied/')
+            and (string.find(oldNode, '/uncovered/') or string.find(oldNode, '/invalid/')) then isAhead = true
+          elseif rank == '3' and oldRank == '3' then isAhead = knowsEarlier(node) and not knowsEarlier(oldNode)
           elseif tonumber(rank) >= 2 or tonumber(oldRank) >= 2 or (node == oldNode and at == oldAt) then
             isAhead = tonumber(rank) > tonumber(oldRank)
           elseif node == oldNode then isAhead = tonumber(at) > tonumber(oldAt)

@@ -1,5 +1,7 @@
+using System.Runtime.InteropServices;
 using Aurigraph.Node.Batches;
 using Aurigraph.Node.Intake;
+using Aurigraph.Node.Ports;
 using Aurigraph.Node.Transactions;
 
 namespace Aurigraph.Worlds.Intake;
@@ -15,6 +17,7 @@ internal sealed class ClientBatch(NodeEntrance entrance, int size)
     // Where each transaction begins, and then where the last one ends.
     private readonly List<int> _starts = [];
     private ReadOnlyMemory<byte> _content;
+    private RejectionReason _obstacle;
 
     /// <summary>The number of whole transactions.</summary>
     public int Count => _starts.Count - 1;
@@ -24,6 +27,9 @@ internal sealed class ClientBatch(NodeEntrance entrance, int size)
 
     /// <summary>Whether any of them is a call.</summary>
     public bool HasCalls { get; private set; }
+
+    /// <summary>If the last <see cref="TrySubmit"/> has submitted nothing, the reason.</summary>
+    public RejectionReason Obstacle => _obstacle;
 
     /// <summary>Takes the next batch, whose bytes are not copied. If a pool has lent them, the caller still returns them.</summary>
     public void Open(ReadOnlyMemory<byte> content)
@@ -67,7 +73,7 @@ internal sealed class ClientBatch(NodeEntrance entrance, int size)
     /// <param name="readerOf">Returns who learns the outcomes of so many transactions.</param>
     public int TrySubmit(int first, long[] due, Func<int, IOutcomeReader> readerOf)
     {
-        int room = entrance.Reserve(due.Length);
+        int room = entrance.Reserve(CollectionsMarshal.AsSpan(_starts).Slice(first, due.Length + 1), out _obstacle);
         if (room == 0)
             return 0;
         ReadOnlyMemory<byte> content = BytesOf(first, room);
@@ -75,7 +81,7 @@ internal sealed class ClientBatch(NodeEntrance entrance, int size)
             (due, content) = (due[..room], content.ToArray()); // A part would keep the whole batch in memory.
         BodyPool.Share(content);
         TransactionShape[] shapes = HasCalls ? TransactionShape.AllOf(content, size) : [];
-        entrance.SubmitReserved(new TransactionGroup(due, content, readerOf(room)) { Shapes = shapes });
+        entrance.SubmitReserved(new TransactionGroup(due, content, readerOf(room)) { Shapes = shapes, HasRoom = entrance.Room is not null });
         return room;
     }
 }

@@ -42,7 +42,7 @@ internal sealed class GatheredGroup : IOutcomeReader
     public ReadOnlyMemory<byte> BytesAt(int place) => _content.AsMemory(_starts[place].._starts[place + 1]);
 
     /// <summary>The transactions for the node. Due times serve only statistics, so they need not stay with their transactions.</summary>
-    public TransactionGroup ToSubmit()
+    public TransactionGroup ToSubmit(bool hasRoom)
     {
         long[] due = Array.ConvertAll(Members, member => member.Due.Nanoseconds);
         Array.Sort(due);
@@ -50,6 +50,7 @@ internal sealed class GatheredGroup : IOutcomeReader
         return new TransactionGroup(due, _content, this)
         {
             IsVerified = true,
+            HasRoom = hasRoom,
             GatheredFor = Granularity.SubmissionPause,
             Shapes = hasCalls ? Array.ConvertAll(Members, member => TransactionShape.Of(member.Bytes.Span)) : [],
         };

@@ -8,7 +8,7 @@ internal static class OutcomeWords
     // In the order of the enumerations.
     private static readonly string?[] Outcomes =
         [null, "applied", "uncovered", "invalid", "no-transfer", "repeated", "nonce-used", "nonce-too-old"];
-    private static readonly string?[] Earlier = [null, "applied", "uncovered", "other"];
+    private static readonly string?[] Earlier = [null, "applied", "uncovered", "other", "invalid", "no-transfer"];
 
     public static string? Of(TransferOutcome outcome) => Outcomes[(int)outcome];
 

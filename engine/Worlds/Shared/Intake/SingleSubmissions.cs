@@ -49,14 +49,14 @@ internal sealed class SingleSubmissions : IRunnable
         if (Statuses.UnderWay(key) is { } known)
             return new SubmissionOutcome(known.Id, null) { IsRepeated = true };
 
-        if (_entrance.ReserveOne() is { } reason)
+        if (_entrance.ReserveOne(transaction.Length) is { } reason)
             return new SubmissionOutcome(null, reason.ToString().ToLowerInvariant());
         bool isValid = _verifier?.Verify(transaction) ?? true;
         var arrived = new TrackedTransaction(key, transaction, due, Statuses.Now);
         if (isValid && Statuses.TryAdd(arrived))
             Enqueue(arrived);
         else
-            _entrance.ReleaseOne();
+            _entrance.ReleaseOne(transaction.Length);
         return isValid ? new SubmissionOutcome(arrived.Id, null) : new SubmissionOutcome(null, "invalid");
     }
 
@@ -85,7 +85,7 @@ internal sealed class SingleSubmissions : IRunnable
         var group = new GatheredGroup(Statuses, members);
         lock (_groups)
             Statuses.Keep(group);
-        return group.ToSubmit();
+        return group.ToSubmit(hasRoom: _entrance.Room is not null);
     }
 
     private void Enqueue(TrackedTransaction arrived)

@@ -3,6 +3,7 @@ using System.Security.Cryptography;
 using Aurigraph.Live.Nodes;
 using Aurigraph.Live.Services;
 using Aurigraph.Live.Statuses;
+using Aurigraph.Node.Ledger;
 using Aurigraph.Node.Transactions;
 using Aurigraph.Units;
 using Aurigraph.Worlds.Intake;
@@ -118,6 +119,23 @@ public sealed class SharedStatusTests
         await using ConnectionMultiplexer client = await ConnectionMultiplexer.ConnectAsync($"{redis.At},password={redis.Password}");
         Assert.InRange((await client.GetDatabase().KeyTimeToLiveAsync($"aurigraph:1:net:{status.Id}"))!.Value.TotalMinutes, 50, 60);
         Assert.Null(StatusText.Read(Unknown, (await store.ReadAsync(status.Id))!));
+    }
+
+    [Requires("redis-server")]
+    public async Task Of_two_skipped_copies_the_status_that_knows_the_earlier_outcome_is_kept()
+    {
+        using var redis = new TestRedis();
+        await redis.StartAsync();
+        await using RedisStatuses store = await RedisStatuses.OpenAsync(redis.Settings, redis.Password, "net");
+        TransferResult forgotten = new(TransferOutcome.NonceUsed);
+        TransferResult known = new(TransferOutcome.NonceUsed, EarlierTransfer.Uncovered) { Code = 4 };
+        TransactionStatus status = new Remembered(1).Status with { Status = "FINALIZED" };
+
+        await store.MergeAsync([status with { Result = forgotten }], First);
+        await store.MergeAsync([status with { Result = known }], Second);
+        await store.MergeAsync([status with { Result = forgotten }], First);
+
+        Assert.Equal(known, StatusText.Read(status.Id, (await store.ReadAsync(status.Id))!)!.Result);
     }
 
     [Requires("redis-server")]

@@ -8,7 +8,7 @@ namespace Aurigraph.Live.Endpoints.Transactions;
 internal static class RejectionReplies
 {
     /// <summary>Whether the node may take the same transaction later.</summary>
-    public static bool IsTemporary(Refusal refusal) => refusal.Reason is "overloaded" or "memory" or "unreachable";
+    public static bool IsTemporary(Refusal refusal) => refusal.Reason is "overloaded" or "memory" or "unreachable" or "version";
 
     /// <summary>Returns the reply for a rejection reason.</summary>
     public static Refusal Of(RejectionReason reason) => Of(reason.ToString().ToLowerInvariant());

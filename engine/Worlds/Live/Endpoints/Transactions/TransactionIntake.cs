@@ -54,7 +54,8 @@ internal sealed class TransactionIntake(EndpointContext context)
         if (ContractDeployment.IsMarked(transaction))
             RequireDeployable(ContractDeployment.CodeOf(transaction));
         // The load driver may start right after a new network. The node holds its calls until the version is agreed.
-        if (Call.IsMarked(transaction) && !http.Request.Headers.ContainsKey(DueHeader) && _versions.RefusalOfCalls() is { } early)
+        if (Call.IsMarked(transaction) && !http.Request.Headers.ContainsKey(DueHeader)
+            && _versions.RefusalOfCalls(Call.HasKeys(transaction)) is { } early)
             throw new RequestRefusedException(early);
         RequireLeader(transaction, http.Request);
         using Activity? span = context.Traces.Begin(http.Request);

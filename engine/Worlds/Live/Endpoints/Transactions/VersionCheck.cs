@@ -13,8 +13,8 @@ internal sealed class VersionCheck(INodeView node)
     // The version never falls, and reading the node's figures is too slow for every request.
     private volatile int _known;
 
-    /// <summary>Null if the network takes calls.</summary>
-    public Refusal? RefusalOfCalls() => RefusalOf("calls", PeerVersions.ForCalls(node.Identity.Calls.Records.HasRecords));
+    /// <summary>Null if the network takes calls that name keys, or calls that name none.</summary>
+    public Refusal? RefusalOfCalls(bool withKeys) => RefusalOf(withKeys ? "calls with keys" : "calls", PeerVersions.ForCalls(withKeys));
 
     /// <summary>Null if the network takes deployments that have the size of a transfer.</summary>
     public Refusal? RefusalOfContracts() => RefusalOf("contracts", ProtocolVersions.WithContracts);
