@@ -81,7 +81,8 @@ internal sealed class ClientBatch(NodeEntrance entrance, int size)
             (due, content) = (due[..room], content.ToArray()); // A part would keep the whole batch in memory.
         BodyPool.Share(content);
         TransactionShape[] shapes = HasCalls ? TransactionShape.AllOf(content, size) : [];
-        entrance.SubmitReserved(new TransactionGroup(due, content, readerOf(room)) { Shapes = shapes, HasRoom = entrance.Room is not null });
+        bool hasRoom = entrance.Room is not null;
+        entrance.SubmitReserved(new TransactionGroup(due, content, readerOf(room)) { Shapes = shapes, HasRoom = hasRoom });
         return room;
     }
 }
