@@ -15,6 +15,7 @@ internal static class PatientSettings
         {
             HeaderTimeout = UnlessSet(settings.HeaderTimeout, Usual.HeaderTimeout),
             KeepAliveTimeout = UnlessSet(settings.KeepAliveTimeout, Usual.KeepAliveTimeout),
+            OtlpTimeout = UnlessSet(settings.OtlpTimeout, Usual.OtlpTimeout),
             PeerTimeout = UnlessSet(settings.PeerTimeout, Usual.PeerTimeout),
             SubmissionTimeout = UnlessSet(settings.SubmissionTimeout, Usual.SubmissionTimeout),
         };

@@ -32,6 +32,16 @@ public sealed class RequestLimitTests
     }
 
     [Fact]
+    public async Task A_body_of_many_buffers_may_begin_with_a_byte_order_mark()
+    {
+        await using RunningEndpoints node = await RunningEndpoints.StartAsync();
+
+        (HttpStatusCode status, _) = await node.SubmitAsync("\uFEFF" + """{"fromAddress":"1","toAddress":"2","amount":3}""".PadLeft(63_000));
+
+        Assert.Equal(HttpStatusCode.Accepted, status);
+    }
+
+    [Fact]
     public async Task Too_many_headers_are_rejected()
     {
         await using RunningEndpoints node = await RunningEndpoints.StartAsync(new EndpointSettings { HeadersMax = 5 });

@@ -80,6 +80,9 @@ public sealed record EndpointSettings
     /// <summary>Time between two exports of metrics to <see cref="OtlpEndpoint"/>.</summary>
     public TimeSpan OtlpInterval { get; init; } = TimeSpan.FromSeconds(10);
 
+    /// <summary>Time limit for one export to <see cref="OtlpEndpoint"/>.</summary>
+    public TimeSpan OtlpTimeout { get; init; } = TimeSpan.FromSeconds(2);
+
     /// <summary>Clock for timestamps and timeouts.</summary>
     public TimeProvider Clock { get; init; } = TimeProvider.System;
 

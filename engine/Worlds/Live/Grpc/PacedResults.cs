@@ -11,7 +11,8 @@ namespace Aurigraph.Live.Grpc;
 /// <param name="results">Leads to the client.</param>
 /// <param name="connection">The connection of the stream.</param>
 /// <param name="memory">The memory of all streams.</param>
-internal sealed class PacedResults<T>(IServerStreamWriter<T> results, GatedConnection connection, CallMemory memory) : IServerStreamWriter<T>
+internal sealed class PacedResults<T>(IServerStreamWriter<T> results, GatedConnection connection, CallMemory memory)
+    : IServerStreamWriter<T>
     where T : IMessage
 {
     private readonly ReplyPace _pace = new(connection);

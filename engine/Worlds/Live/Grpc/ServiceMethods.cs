@@ -27,8 +27,8 @@ internal sealed class ServiceMethods(TransactionService service, BodyPool? pool)
         {
             if (method is Method<RecordRequest, RecordReply> ofRecords)
             {
-                server.AddServerStreamingMethod(
-                    Adapted(ofRecords, MethodType.ServerStreaming), [], (service, request, _, call) => service.SendRecordAsync(request, call));
+                server.AddServerStreamingMethod(Adapted(ofRecords, MethodType.ServerStreaming), [],
+                    (service, request, _, call) => service.SendRecordAsync(request, call));
             }
             else
             {

@@ -115,7 +115,8 @@ internal sealed class StreamMemory : IAsyncDisposable
     private bool IsWhole(ReadResult read)
     {
         long message = AnnouncedBytes(read.Buffer);
-        return read.IsCompleted || read.IsCanceled || message > _messageBytesMax || read.Buffer.Length >= GrpcMessages.PrefixBytes + message;
+        return read.IsCompleted || read.IsCanceled || message > _messageBytesMax
+            || read.Buffer.Length >= GrpcMessages.PrefixBytes + message;
     }
 
     private void CountArrivals()

@@ -311,15 +311,14 @@ public sealed class GrpcEndpointTests : IAsyncLifetime, IDisposable
     [Fact]
     public async Task A_silent_stream_is_ended()
     {
-        // The limit also applies to a new connection, so the code that opens one must not wait for the compiler.
-        await using (NodeEndpoints other = await NodeEndpoints.StartAsync(_view, PatientSettings.Of(null) with { GrpcPort = 0 }))
-        {
-            using GrpcClient first = new(other.GrpcPort!.Value);
-            await first.Calls.SubmitAsync(Transfer(1));
-        }
-        await StartAsync(new EndpointSettings { KeepAliveTimeout = TimeSpan.FromSeconds(2) });
+        ManualClock clock = new();
+        await StartAsync(new EndpointSettings { Clock = clock, KeepAliveTimeout = TimeSpan.FromSeconds(200) });
         using AsyncDuplexStreamingCall<SubmitRequest, SubmitResult> stream = Calls.SubmitStream(deadline: Deadline);
-        Assert.Contains("silent for 2 s", (await FailsAsync(StatusCode.DeadlineExceeded, stream.ResponseStream.MoveNext())).Status.Detail);
+        await Unruly.ServedRecords.UntilAsync(() => clock.HasTimerIn(TimeSpan.FromSeconds(200)), "the stream waits for a request");
+
+        clock.Advance(TimeSpan.FromSeconds(200));
+
+        Assert.Contains("silent for 200 s", (await FailsAsync(StatusCode.DeadlineExceeded, stream.ResponseStream.MoveNext())).Status.Detail);
     }
 
     [Fact]

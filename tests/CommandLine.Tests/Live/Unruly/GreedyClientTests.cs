@@ -4,7 +4,9 @@ using System.Net.Http.Json;
 using System.Text;
 using System.Text.Json.Nodes;
 using Aurigraph.CommandLine.Tests.Live.Grpc;
+using Aurigraph.Live.Endpoints;
 using Aurigraph.Live.Grpc;
+using Aurigraph.Live.Tests.Endpoints;
 using Aurigraph.V11;
 using Aurigraph.Worlds.Intake;
 using Google.Protobuf;
@@ -36,10 +38,22 @@ public sealed class GreedyClientTests
         Assert.Equal(HttpStatusCode.OK, (await node.Http.GetAsync("/q/health/live")).StatusCode);
     }
 
+    /// <summary>The web server does this by its own clock, so it takes real seconds.</summary>
+    [Fact]
+    [Trait("Category", "live")]
+    public async Task A_client_that_leaves_short_replies_unread_is_closed_after_the_time_limit()
+    {
+        await using ServedRecords node = await StartAsync(Memory, new EndpointSettings { KeepAliveTimeout = TimeSpan.FromSeconds(5) });
+
+        RawConnection stalled = (await Hoarding.BeginAsync(node, "unread replies", bytes: 1)).Single();
+
+        await UntilAsync(() => stalled.IsReset, "the client is closed");
+    }
+
     [Fact]
     public async Task A_small_connection_stays_open_while_a_large_one_is_closed()
     {
-        await using ServedRecords node = await StartAsync(Memory, Patient with { Clock = new StoppedClock() });
+        await using ServedRecords node = await StartAsync(Memory, new EndpointSettings { Clock = new ManualClock() });
         RawConnection modest = await node.SendAsync(RawConnection.Get("/q/health/live"));
         await modest.ReadAsync(1);
 
@@ -52,7 +66,7 @@ public sealed class GreedyClientTests
     [Fact]
     public async Task A_connection_that_has_taken_all_calls_does_not_lock_out_another()
     {
-        await using ServedRecords node = await StartAsync(Memory, Patient with { ConcurrentConnectionsMax = 10 });
+        await using ServedRecords node = await StartAsync(Memory, new EndpointSettings { ConcurrentConnectionsMax = 10 });
         await node.CallAsync("SubmitBatches", [], isComplete: false, calls: 11);
         await UntilRefusedAsync(node);
 
@@ -102,7 +116,7 @@ public sealed class GreedyClientTests
 
     private static async Task UntilRefusedAsync(ServedRecords node)
     {
-        using CancellationTokenSource deadline = new(TimeSpan.FromMinutes(2));
+        using CancellationTokenSource deadline = new(Stuck.After);
         while (!(await node.Http.GetStringAsync("/q/metrics", deadline.Token)).Contains("kind=\"toomany\"} 1\n", StringComparison.Ordinal))
             await Task.Yield();
     }

@@ -98,5 +98,10 @@ internal sealed class RawConnection : IDisposable
         return [.. length, .. Encoding.ASCII.GetBytes(text)];
     }
 
-    private async Task SendAsync(byte[] bytes, CancellationToken stop) => await _socket.SendAsync(bytes, stop);
+    /// <summary>A socket keeps the last buffer that it has sent, which would look like memory of the node. So nothing is sent last.</summary>
+    private async Task SendAsync(byte[] bytes, CancellationToken stop)
+    {
+        await _socket.SendAsync(bytes, stop);
+        await _socket.SendAsync(ReadOnlyMemory<byte>.Empty, stop);
+    }
 }

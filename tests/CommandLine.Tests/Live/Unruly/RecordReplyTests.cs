@@ -4,6 +4,8 @@ using System.Text;
 using System.Text.Json.Nodes;
 using System.Text.Unicode;
 using Aurigraph.CommandLine.Tests.Live.Grpc;
+using Aurigraph.Live.Endpoints;
+using Aurigraph.Live.Tests.Endpoints;
 using Aurigraph.V11;
 using static Aurigraph.CommandLine.Tests.Live.Unruly.ServedRecords;
 
@@ -92,7 +94,7 @@ public sealed class RecordReplyTests
     public async Task Many_readers_of_different_values_take_turns_and_each_gets_the_right_one()
     {
         // The clock stands still, so nobody is closed for being slow.
-        await using ServedRecords node = await StartAsync(Memory, Patient with { Clock = new StoppedClock() });
+        await using ServedRecords node = await StartAsync(Memory, new EndpointSettings { Clock = new ManualClock() });
         foreach (int key in Enumerable.Range(0, 24))
             node.Records[$"{key}"] = [.. Enumerable.Repeat((byte)(128 + key), LargestBytes - key)];
 
@@ -119,37 +121,41 @@ public sealed class RecordReplyTests
     [Fact]
     public async Task A_request_that_finds_no_room_in_time_is_told_to_ask_again()
     {
-        StoppedClock clock = new();
-        await using ServedRecords node = await StartAsync(Memory, Patient with { Clock = clock });
+        // In this time, no reader falls behind.
+        var timeout = TimeSpan.FromMilliseconds(40);
+        ManualClock clock = new();
+        await using ServedRecords node = await StartAsync(Memory, new EndpointSettings { Clock = clock, SubmissionTimeout = timeout });
         await FillRoomAsync(node, isGrpc: false);
         node.Records["wanted"] = new byte[LargestBytes];
 
         Task<HttpResponseMessage> asking = node.Http.GetAsync(PathOf("wanted"));
-        await UntilAsync(
-            () =>
-            {
-                clock.Fire(Patient.SubmissionTimeout);
-                return asking.IsCompleted;
-            },
-            "the request gives up");
+        await UntilAsync(() => clock.HasTimerIn(timeout), "the request waits");
+        clock.Advance(timeout);
 
         using HttpResponseMessage reply = await asking;
         Assert.Equal((HttpStatusCode.ServiceUnavailable, TimeSpan.FromSeconds(1)), (reply.StatusCode, reply.Headers.RetryAfter?.Delta));
     }
 
     [Theory]
-    [Trait("Category", "live")]
     [InlineData(false)]
     [InlineData(true)]
     public async Task A_client_that_takes_nothing_is_closed_after_the_time_limit_although_nobody_needs_its_room(bool isGrpc)
     {
-        // The server's own clock cannot be replaced, so this takes real seconds.
-        await using ServedRecords node = await StartAsync(Memory, Patient with { KeepAliveTimeout = TimeSpan.FromSeconds(10) });
+        ManualClock clock = new();
+        await using ServedRecords node = await StartAsync(Memory, new EndpointSettings { Clock = clock });
         node.Records["large"] = new byte[LargestBytes];
+        RawConnection stalled = await StallAsync(node, "large", isGrpc);
 
-        await StallAsync(node, "large", isGrpc);
+        clock.Advance(Stuck.After);
+        Assert.False(stalled.IsReset);
 
-        await UntilAsync(() => node.Memory.Held < LargestBytes, "the reply is dropped");
+        await UntilAsync(
+            () =>
+            {
+                clock.Advance(Stuck.After);
+                return stalled.IsReset && node.Memory.Held < LargestBytes;
+            },
+            "the client is closed, and its reply dropped");
     }
 
     private static byte[] Request(string key) => RawConnection.Framed(new RecordRequest { Key = key });

@@ -22,23 +22,17 @@ internal sealed class ServedRecords : IAsyncDisposable
 {
     public const int LargestBytes = RecordLimits.ValueBytesCeiling;
 
-    private static readonly TimeSpan Patience = TimeSpan.FromMinutes(2);
-
     private readonly List<RawConnection> _raw = [];
     private readonly ConcurrentQueue<Exception> _failures = [];
     private NodeEndpoints _endpoints = null!;
 
     private ServedRecords(long memory) => Memory = new ConnectionMemory(memory);
 
-    /// <summary>No time limit is reached by chance.</summary>
-    public static EndpointSettings Patient { get; } =
-        new() { GrpcPort = 0, SubmissionTimeout = Patience, HeaderTimeout = Patience, KeepAliveTimeout = Patience };
-
     public ConnectionMemory Memory { get; }
 
     public ConcurrentDictionary<string, byte[]> Records { get; } = [];
 
-    public HttpClient Http { get; } = new(new SocketsHttpHandler { UseProxy = false }) { Timeout = Patience };
+    public HttpClient Http { get; } = new(new SocketsHttpHandler { UseProxy = false }) { Timeout = Stuck.After };
 
     public GrpcClient Grpc { get; private set; } = null!;
 
@@ -54,7 +48,8 @@ internal sealed class ServedRecords : IAsyncDisposable
             Accounts = new AccountQueries(ReadAccounts, () => null) { ReadRecord = served.ReadRecord },
         };
         view.Identity = view.Identity with { Calls = new CallRules(1_000, 0, 64_000) { Kinds = 1, Records = new(LargestBytes, 1) } };
-        served._endpoints = await NodeEndpoints.StartAsync(view, (settings ?? Patient) with { Failed = served._failures.Enqueue });
+        served._endpoints = await NodeEndpoints.StartAsync(
+            view, PatientSettings.Of(settings) with { GrpcPort = 0, Failed = served._failures.Enqueue });
         served.Http.BaseAddress = served._endpoints.Address;
         served.Grpc = new GrpcClient(served._endpoints.GrpcPort!.Value);
         return served;
@@ -64,7 +59,7 @@ internal sealed class ServedRecords : IAsyncDisposable
 
     public static async Task UntilAsync(Func<bool> condition, string what)
     {
-        using CancellationTokenSource deadline = new(Patience);
+        using CancellationTokenSource deadline = new(Stuck.After);
         while (!condition())
         {
             Assert.False(deadline.IsCancellationRequested, $"This did not happen: {what}");

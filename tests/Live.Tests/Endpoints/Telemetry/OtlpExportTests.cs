@@ -27,8 +27,6 @@ public sealed class OtlpExportTests
         await using OtlpReceiver collector = await OtlpReceiver.StartAsync();
         await using RunningEndpoints node = await RunningEndpoints.StartAsync(new FakeNodeView(NodeId.Business(7)),
             new EndpointSettings { OtlpEndpoint = collector.Address, OtlpInterval = TimeSpan.FromMilliseconds(100) });
-        // A span is sent only once, with a short timeout. After the first metrics, no code on its way waits for the compiler.
-        await collector.WaitForAsync("/v1/metrics");
         using HttpRequestMessage request = new(HttpMethod.Post, "/api/v11/transactions");
         request.Content = new StringContent("""{"fromAddress":"1","toAddress":"2","amount":3}""", Encoding.UTF8, "application/json");
         request.Headers.Add("traceparent", "00-6162636465666768696a6b6c6d6e6f70-7172737475767778-00");

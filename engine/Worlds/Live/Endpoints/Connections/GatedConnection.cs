@@ -16,7 +16,7 @@ internal sealed class GatedConnection(ConnectionContext connection, ConnectionGa
     /// <summary>Even a busy connection counts as silent for this long, so that its size matters.</summary>
     private const double SilenceSecondsMin = 0.1;
 
-    /// <summary>The value of <see cref="_bytes"/> once the connection has ended. No later change brings it back above half of that.</summary>
+    /// <summary>The value of <see cref="_bytes"/> once the connection has ended. It stays below half of that from then on.</summary>
     private const long Ended = long.MinValue / 2;
 
     private readonly RequestHeads _heads = new(costs);

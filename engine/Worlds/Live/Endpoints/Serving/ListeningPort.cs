@@ -19,6 +19,9 @@ internal sealed class ListeningPort : IAsyncDisposable
     /// <summary>A client of HTTP/1.1 gains little by sending ahead, because its requests are answered one by one.</summary>
     private const int HttpReadAheadBytes = 8 << 10;
 
+    /// <summary>Most clients send their whole body before they read, so they see a refusal only if the server reads on.</summary>
+    private const int DiscardedBytesMax = 50_000_000;
+
     /// <summary>The server checks its time limits once a second, and accepts no grace that is as short.</summary>
     private static readonly TimeSpan StallMin = TimeSpan.FromSeconds(2);
 
@@ -69,7 +72,7 @@ internal sealed class ListeningPort : IAsyncDisposable
         EndpointSettings settings = context.Settings;
         KestrelServerOptions server = new() { AddServerHeader = false, AllowAlternateSchemes = settings.Certificate is not null };
         server.Limits.MaxConcurrentUpgradedConnections = 0;
-        server.Limits.MaxRequestBodySize = isGrpc ? null : settings.BodyBytesMax; // gRPC limits each message itself.
+        server.Limits.MaxRequestBodySize = isGrpc ? null : DiscardedBytesMax; // The handlers limit what they read.
         server.Limits.MaxRequestBufferSize = Math.Max(settings.BodyBytesMax, settings.HeaderBytesMax);
         server.Limits.MaxRequestLineSize = Math.Min(server.Limits.MaxRequestLineSize, settings.HeaderBytesMax);
         server.Limits.MaxRequestHeadersTotalSize = settings.HeaderBytesMax;

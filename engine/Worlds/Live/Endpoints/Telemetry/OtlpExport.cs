@@ -9,7 +9,6 @@ namespace Aurigraph.Live.Endpoints.Telemetry;
 /// <summary>Sends metrics and traces of submissions to an OpenTelemetry collector.</summary>
 internal sealed class OtlpExport : IDisposable
 {
-    private const int TimeoutMs = 2_000;
     private const int TraceIntervalMs = 1_000;
 
     private readonly MetricInstruments _instruments;
@@ -19,17 +18,18 @@ internal sealed class OtlpExport : IDisposable
     /// <summary>Starts the export.</summary>
     public OtlpExport(EndpointContext context, Uri collector)
     {
+        int timeoutMs = (int)context.Settings.OtlpTimeout.TotalMilliseconds;
         _instruments = new MetricInstruments(context);
         _metrics = Sdk.CreateMeterProviderBuilder()
             .ConfigureResource(Describe)
             .AddMeter(MetricInstruments.NameFor(context.View.Id))
             .AddOtlpExporter((exporter, reader) =>
             {
-                To(exporter, collector, "v1/metrics");
+                To(exporter, collector, "v1/metrics", timeoutMs);
                 reader.PeriodicExportingMetricReaderOptions = new PeriodicExportingMetricReaderOptions
                 {
                     ExportIntervalMilliseconds = (int)context.Settings.OtlpInterval.TotalMilliseconds,
-                    ExportTimeoutMilliseconds = TimeoutMs,
+                    ExportTimeoutMilliseconds = timeoutMs,
                 };
             })
             .Build();
@@ -39,9 +39,9 @@ internal sealed class OtlpExport : IDisposable
             .SetSampler(new AlwaysOnSampler())
             .AddOtlpExporter(exporter =>
             {
-                To(exporter, collector, "v1/traces");
+                To(exporter, collector, "v1/traces", timeoutMs);
                 exporter.BatchExportProcessorOptions.ScheduledDelayMilliseconds = TraceIntervalMs;
-                exporter.BatchExportProcessorOptions.ExporterTimeoutMilliseconds = TimeoutMs;
+                exporter.BatchExportProcessorOptions.ExporterTimeoutMilliseconds = timeoutMs;
             })
             .Build();
 
@@ -57,10 +57,10 @@ internal sealed class OtlpExport : IDisposable
         _instruments.Dispose();
     }
 
-    private static void To(OtlpExporterOptions exporter, Uri collector, string path)
+    private static void To(OtlpExporterOptions exporter, Uri collector, string path, int timeoutMs)
     {
         exporter.Protocol = OtlpExportProtocol.HttpProtobuf;
         exporter.Endpoint = new Uri(collector.AbsoluteUri.TrimEnd('/') + "/" + path);
-        exporter.TimeoutMilliseconds = TimeoutMs;
+        exporter.TimeoutMilliseconds = timeoutMs;
     }
 }

@@ -1,6 +1,5 @@
 using Aurigraph.Live.Endpoints.Serving;
 using Aurigraph.Units;
-using Microsoft.AspNetCore.Http;
 
 namespace Aurigraph.Live.Endpoints.Transactions;
 
@@ -9,14 +8,21 @@ internal static class ProtoEndpoint
 {
     private const string Name = "transactions.proto";
 
-    public static void Map(RouteTable routes) => routes.MapGet($"/api/v11/{Name}", SendAsync);
+    private static readonly Lazy<byte[]> Text = new(Read);
 
-    private static async Task SendAsync(HttpContext http)
+    public static void Map(RouteTable routes) => routes.MapGet($"/api/v11/{Name}", http =>
     {
-        await using Stream text = typeof(ProtoEndpoint).Assembly.GetManifestResourceStream(Name)
-            ?? throw new InvariantException($"The program does not contain {Name}.");
         http.Response.ContentType = "text/plain; charset=utf-8";
-        http.Response.ContentLength = text.Length;
-        await text.CopyToAsync(http.Response.Body, http.RequestAborted).ConfigureAwait(false);
+        http.Response.ContentLength = Text.Value.Length;
+        return http.Response.Body.WriteAsync(Text.Value, http.RequestAborted).AsTask();
+    });
+
+    private static byte[] Read()
+    {
+        using Stream resource = typeof(ProtoEndpoint).Assembly.GetManifestResourceStream(Name)
+            ?? throw new InvariantException($"The program does not contain {Name}.");
+        byte[] text = new byte[resource.Length];
+        resource.ReadExactly(text);
+        return text;
     }
 }

@@ -1,3 +1,6 @@
+using System.Buffers;
+using System.IO.Pipelines;
+using System.Text;
 using System.Text.Json;
 using Aurigraph.Live.Endpoints.Replies;
 using Aurigraph.Live.Endpoints.Serving;
@@ -26,7 +29,7 @@ internal sealed class TransactionEndpoints(EndpointContext context)
         try
         {
             context.Intake.RequirePermission(http);
-            transaction = await ReadAsync(http, context.View.Identity).ConfigureAwait(false);
+            transaction = await ReadAsync(http).ConfigureAwait(false);
             admitted = await context.Intake.SubmitAsync(transaction, http).ConfigureAwait(false);
         }
         catch (RequestRefusedException e)
@@ -54,15 +57,36 @@ internal sealed class TransactionEndpoints(EndpointContext context)
         await JsonReply.SendAsync(http, StatusCodes.Status200OK, known, TransactionReply.Write).ConfigureAwait(false);
     }
 
-    private static async Task<byte[]> ReadAsync(HttpContext http, NodeIdentity identity)
+    /// <summary>The body waits in the server's buffers, which are counted. The server discards any rest of it.</summary>
+    private async Task<byte[]> ReadAsync(HttpContext http)
     {
         if (!http.Request.HasJsonContentType())
             throw new RequestRefusedException(new Refusal(StatusCodes.Status415UnsupportedMediaType,
                 "the body is not declared as JSON", "the header Content-Type: application/json"));
+        int bytesMax = context.Settings.BodyBytesMax;
+        if (http.Request.ContentLength > bytesMax)
+            throw TooLarge();
+        PipeReader body = http.Request.BodyReader;
+        ReadResult read = await body.ReadAtLeastAsync(bytesMax + 1, http.RequestAborted).ConfigureAwait(false);
         try
         {
-            using JsonDocument body = await JsonDocument.ParseAsync(http.Request.Body,
-                new JsonDocumentOptions { AllowDuplicateProperties = false, MaxDepth = 8 }, http.RequestAborted).ConfigureAwait(false);
+            return read.Buffer.Length > bytesMax ? throw TooLarge() : Parse(read.Buffer, context.View.Identity);
+        }
+        finally
+        {
+            body.AdvanceTo(read.Buffer.End);
+        }
+    }
+
+    private static BadHttpRequestException TooLarge() => new("The body is too large.", StatusCodes.Status413PayloadTooLarge);
+
+    private static byte[] Parse(ReadOnlySequence<byte> text, NodeIdentity identity)
+    {
+        SequenceReader<byte> reader = new(text);
+        reader.IsNext(Encoding.UTF8.Preamble, advancePast: true); // Some programs of Windows begin with a byte order mark.
+        try
+        {
+            using var body = JsonDocument.Parse(reader.UnreadSequence, new() { AllowDuplicateProperties = false, MaxDepth = 8 });
             return SubmissionBody.Read(body.RootElement, identity);
         }
         catch (InvalidOperationException)
