@@ -28,7 +28,7 @@ public sealed class CrowdTests(ITestOutputHelper output)
         await network.UntilReadyAsync(network.All);
         Assert.Equal("applied", await network.OutcomeAsync((await network.SendAsync(0, [], [], [], Shelf.Small(0)))!));
         NodePorts[] ports = await Task.WhenAll(network.All.Select(node => PortsOfAsync(network, node)));
-        using CancellationTokenSource end = new(TimeSpan.FromSeconds(Setting("AURIGRAPH_CROWD_SECONDS", 90)));
+        using CancellationTokenSource end = new(TimeSpan.FromSeconds(Setting("AURIGRAPH_CROWD_SECONDS", 300)));
         using PoliteClient polite = new(ports);
 
         Task<int[]> crowd = Task.WhenAll(Enumerable.Range(Clients * Setting("AURIGRAPH_CROWD_SEED", 1), Clients)

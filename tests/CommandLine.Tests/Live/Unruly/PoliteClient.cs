@@ -22,7 +22,9 @@ internal sealed class PoliteClient(IReadOnlyList<NodePorts> nodes) : IDisposable
 
     private readonly HttpClient _http = new(new SocketsHttpHandler { UseProxy = false }) { Timeout = Patience };
     private readonly GrpcClient _grpc = new(nodes.Single(node => node.Grpc is not null).Grpc!.Value);
-    private long _nonce;
+
+    // Above the nonces that were used before, so that no call is a duplicate.
+    private long _nonce = 1_000;
 
     /// <summary>How often each kind of request has had each outcome.</summary>
     public ConcurrentDictionary<(string Request, string Outcome), int> Outcomes { get; } = [];
@@ -62,9 +64,9 @@ internal sealed class PoliteClient(IReadOnlyList<NodePorts> nodes) : IDisposable
         string outcome = await Record.ExceptionAsync(() => answer) switch
         {
             null => Answered,
-            RpcException refusal => $"{refusal.StatusCode}",
+            RpcException refusal => $"{refusal.StatusCode}: {refusal.Status.Detail}",
             HttpRequestException { StatusCode: { } status } => $"{status}",
-            var failure => failure.GetType().Name,
+            var failure => failure.Message,
         };
         Outcomes.AddOrUpdate((request, outcome), 1, (_, count) => count + 1);
     }
@@ -93,6 +95,7 @@ internal sealed class PoliteClient(IReadOnlyList<NodePorts> nodes) : IDisposable
         await stream.RequestStream.WriteAsync(new Batch { Transactions = ByteString.CopyFrom(calls) });
         await stream.RequestStream.CompleteAsync();
         List<BatchResult> results = await stream.ResponseStream.ReadAllAsync().SelectMany(message => message.Results).ToListAsync();
+        Assert.Null(results.Find(result => result.Refused is not null)?.Refused.Error);
         Assert.Equal(CallsPerBatch, results.Where(result => result.Executed?.Outcome == Outcome.Applied).Sum(result => result.Count));
     }
 

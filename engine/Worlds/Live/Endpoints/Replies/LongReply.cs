@@ -8,7 +8,7 @@ namespace Aurigraph.Live.Endpoints.Replies;
 
 /// <summary>Sends a reply that may be long, a piece at a time. Each piece is encoded only when the client has taken the one before, so the
 /// server never holds more than one.</summary>
-internal static class LongReply
+internal sealed class LongReply
 {
     /// <summary>The size of a piece: one frame of HTTP/2, and one record of TLS.</summary>
     public const int PieceBytes = 16 << 10;
@@ -16,46 +16,72 @@ internal static class LongReply
     /// <summary>Every encoding can go on with this much room.</summary>
     private const int StepBytesMin = 16;
 
+    /// <summary>All replies of a process take turns with their further pieces. So fast readers keep only one thread busy, and neither
+    /// short requests nor the ledger have to wait for them.</summary>
+    private static readonly SemaphoreSlim Turn = new(1);
+
+    private readonly HttpContext _http;
+    private readonly ReplyPace _pace;
+    private readonly Queue<ReplyPart> _parts;
+
+    /// <summary>The bytes of the first part that have been encoded.</summary>
+    private int _offset;
+
+    private LongReply(HttpContext http, IEnumerable<ReplyPart> parts) =>
+        (_http, _pace, _parts) = (http, new ReplyPace(GatedConnection.Of(http)), new(parts.Where(part => !part.Bytes.IsEmpty)));
+
     /// <summary>Sends the body of a reply whose headers are set.</summary>
     /// <exception cref="OperationCanceledException">The client has gone.</exception>
     public static async Task SendAsync(HttpContext http, IEnumerable<ReplyPart> parts)
     {
         await http.Response.StartAsync(http.RequestAborted).ConfigureAwait(false);
-        PipeWriter client = http.Response.BodyWriter;
-        ReplyPace pace = new(GatedConnection.Of(http));
-        int unsent = 0;
-        foreach (ReplyPart part in parts)
+        LongReply reply = new(http, parts);
+        await reply.SendPieceAsync().ConfigureAwait(false);
+        while (reply._parts.Count > 0)
         {
-            for (ReadOnlyMemory<byte> rest = part.Bytes; !rest.IsEmpty;)
+            // The server would take any number of bytes for a client that has gone, and drop them.
+            await Turn.WaitAsync(http.RequestAborted).ConfigureAwait(false);
+            Task taken;
+            try
             {
-                (int read, int written) = Encode(part, rest.Span, client, PieceBytes - unsent);
-                (rest, unsent) = (rest[read..], unsent + written);
-                if (unsent + StepBytesMin <= PieceBytes)
-                    continue;
-                await pace.FollowAsync(FlushAsync(http), unsent).ConfigureAwait(false);
-                unsent = 0;
-                await Task.Yield(); // A fast client must not keep the thread from other requests.
+                taken = reply.SendPieceAsync();
             }
+            finally
+            {
+                Turn.Release();
+            }
+            await taken.ConfigureAwait(false);
         }
-        // A reply of gRPC sends its rest together with its trailers, which saves a system call.
-        if (!HttpProtocol.IsHttp2(http.Request.Protocol))
-            await pace.FollowAsync(FlushAsync(http), unsent).ConfigureAwait(false);
     }
 
-    private static (int Read, int Written) Encode(ReplyPart part, ReadOnlySpan<byte> rest, PipeWriter client, int room)
+    /// <summary>Encodes and writes a piece at once. The result completes when the client has taken it.</summary>
+    private Task SendPieceAsync()
     {
+        PipeWriter client = _http.Response.BodyWriter;
+        int bytes = 0;
+        while (_parts.Count > 0 && bytes + StepBytesMin <= PieceBytes)
+            bytes += Encode(client, PieceBytes - bytes);
+        // gRPC sends the last piece together with its trailers, which saves a system call.
+        if (_parts.Count == 0 && HttpProtocol.IsHttp2(_http.Request.Protocol))
+            return Task.CompletedTask;
+        return _pace.FollowAsync(client.FlushAsync(_http.RequestAborted).AsTask(), bytes);
+    }
+
+    /// <summary>Encodes into the server's next buffer, and returns the number of bytes written.</summary>
+    private int Encode(PipeWriter client, int room)
+    {
+        ReplyPart part = _parts.Peek();
         Span<byte> buffer = client.GetSpan(StepBytesMin);
-        if (part.Encode(rest, buffer[..Math.Min(buffer.Length, room)], out int read, out int written) == OperationStatus.InvalidData
-            || read == 0)
+        buffer = buffer[..Math.Min(buffer.Length, room)];
+        if (part.Encode(part.Bytes.Span[_offset..], buffer, out int read, out int written) == OperationStatus.InvalidData || read == 0)
             throw new InvariantException("A part of a reply cannot be encoded.");
         client.Advance(written);
-        return (read, written);
-    }
-
-    /// <summary>The server takes any number of bytes for a client that has gone, and drops them.</summary>
-    private static async Task FlushAsync(HttpContext http)
-    {
-        await http.Response.BodyWriter.FlushAsync(http.RequestAborted).ConfigureAwait(false);
-        http.RequestAborted.ThrowIfCancellationRequested();
+        _offset += read;
+        if (_offset == part.Bytes.Length)
+        {
+            _parts.Dequeue();
+            _offset = 0;
+        }
+        return written;
     }
 }
