@@ -17,6 +17,7 @@ public sealed partial record Finding(string Message)
         \b(?:validator|business|slim)-[0-9]+ (?:,\ (?:validator|business|slim)-[0-9]+)*
         | [0-9][0-9,./]* (?:ns|us|ms|s|m)?\b
         | `[^`]*`
+        | \.\ This\ is\ a\ copy\ of\ its\ disk .*
         | \(signed\ by\ [^)]*\)
         | (?<=which\ changes\ ) (?:account|nothing) .*
         | (?<=total\ by\ ) -[0-9]+,

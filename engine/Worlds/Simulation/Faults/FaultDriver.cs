@@ -20,6 +20,7 @@ internal sealed class FaultDriver
     private readonly FaultSchedule<Action> _schedule;
     private readonly Dictionary<NodeId, (VirtualTime UpAt, VirtualTime FrozenUntil)> _starting = [];
     private readonly MemberPlan _members;
+    private readonly HashSet<NodeId> _left = [];
     private bool _hasBegun;
     private int _pendingSteps;
 
@@ -113,6 +114,9 @@ internal sealed class FaultDriver
     /// <summary>Whether a node is a member, and fits into its container.</summary>
     public bool MayRun(SimulatedNode node) => !node.Container.LacksMemory && !_members.NonMembers.Contains(node.Id);
 
+    /// <summary>Whether a validator has been a member, and has left.</summary>
+    public bool HasLeft(SimulatedNode node) => _left.Contains(node.Id) && _members.NonMembers.Contains(node.Id);
+
     /// <summary>Starts the processes of nodes. The nodes are up after the startup time.</summary>
     public void Start(IReadOnlyList<SimulatedNode> nodes)
     {
@@ -163,6 +167,7 @@ internal sealed class FaultDriver
     public void Leave(LeaveFault fault, NodeId node)
     {
         _members.Leave(fault, node, _kernel.Now);
+        _left.Add(node);
         SetVoters();
         OnMembersChanged();
     }

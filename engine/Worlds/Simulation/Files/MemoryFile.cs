@@ -75,6 +75,18 @@ internal sealed class MemoryFile
         return copy;
     }
 
+    /// <summary>Returns a copy in which the same things are durable. The two share the pages that are not dirty, because those are
+    /// replaced and never changed.</summary>
+    public MemoryFile Fork()
+    {
+        var fork = new MemoryFile { Length = Length, LastWrite = LastWrite, _durableLength = _durableLength };
+        fork._pages.AddRange(_pages);
+        foreach ((int number, byte[]? stored) in _onDisk)
+            (fork._onDisk[number], fork._pages[number]) = (stored, _pages[number]?.ToArray());
+        fork._givenUp.UnionWith(_givenUp);
+        return fork;
+    }
+
     /// <summary>Makes the length and the dirty pages durable.</summary>
     public void Sync()
     {
@@ -155,6 +167,13 @@ internal sealed class MemoryFile
     {
         (int last, int end) = PlaceOf(Length);
         for (int number = last; number < _pages.Count; number++)
-            _pages[number]?.AsSpan(number == last ? end : 0).Clear();
+        {
+            int from = number == last ? end : 0;
+            if (_pages[number] is not { } page || !page.AsSpan(from).ContainsAnyExcept((byte)0))
+                continue;
+            byte[] cleared = new byte[PageBytes];
+            page.AsSpan(0, from).CopyTo(cleared);
+            _pages[number] = cleared;
+        }
     }
 }

@@ -41,6 +41,23 @@ internal sealed class MemoryFolder
         return copy;
     }
 
+    /// <summary>Returns a copy in which the same things are durable.</summary>
+    /// <param name="forks">The copy of each file and folder so far. One may have an old name on the disk, and a new one for
+    /// processes.</param>
+    public MemoryFolder Fork(Dictionary<object, object> forks)
+    {
+        var fork = new MemoryFolder();
+        foreach ((string name, object item) in _durable)
+            fork._durable[name] = ForkOf(item);
+        foreach ((string name, object item) in _entries)
+            fork._entries[name] = fork._byName[name] = ForkOf(item);
+        fork._pending.AddRange(_pending.Select(change => change with { Item = ForkOf(change.Item) }));
+        return fork;
+
+        object ForkOf(object item) => forks.TryGetValue(item, out object? known) ? known
+            : forks[item] = item is MemoryFile file ? file.Fork() : ((MemoryFolder)item).Fork(forks);
+    }
+
     /// <summary>Makes the names durable.</summary>
     public void Sync()
     {

@@ -20,6 +20,9 @@ internal sealed class ProcessFiles(MemoryDisk disk, CallFaults faults, TimeProvi
     /// <summary>The file of each handle that is not closed, in no order.</summary>
     public IEnumerable<MemoryFile> OpenFiles => _open.Select(handle => handle.Content);
 
+    /// <summary>Learns of each call that changes the disk, with its path, before the call has any effect; null if nobody does.</summary>
+    public Action<FileCall, string>? BeforeCall { get; set; }
+
     /// <inheritdoc/>
     public bool IsFile(string path) => Find(path) is MemoryFile;
 
@@ -55,7 +58,7 @@ internal sealed class ProcessFiles(MemoryDisk disk, CallFaults faults, TimeProvi
             throw new IOException($"The file '{path}' already exists.");
         if (!exists && use is FileUse.CreateNew or FileUse.ChangeOrCreate or FileUse.Replace)
             Add(path, new MemoryFile { LastWrite = time.GetUtcNow().UtcDateTime });
-        var file = new OpenFile(FileAt(path), faults, time, _open);
+        var file = new OpenFile(this, path, FileAt(path), disk, faults, time);
         if (exists && use == FileUse.Replace)
             file.Length = 0;
         _open.Add(file);
@@ -70,6 +73,7 @@ internal sealed class ProcessFiles(MemoryDisk disk, CallFaults faults, TimeProvi
     public void Rename(string path, string newPath)
     {
         _ = FileAt(path);
+        BeforeCall?.Invoke(FileCall.Rename, path);
         BeforeGrowth(faults);
         FolderAt(ParentOf(path)!).Rename(NameOf(path), NameOf(newPath));
     }
@@ -77,6 +81,7 @@ internal sealed class ProcessFiles(MemoryDisk disk, CallFaults faults, TimeProvi
     /// <inheritdoc/>
     public void Delete(string path)
     {
+        BeforeCall?.Invoke(FileCall.Delete, path);
         faults.BeforeChange();
         if (Find(path) is not null)
             FolderAt(ParentOf(path)!).Remove(NameOf(path));
@@ -126,6 +131,7 @@ internal sealed class ProcessFiles(MemoryDisk disk, CallFaults faults, TimeProvi
 
     private void BeforeSyncOfNames(string folder)
     {
+        BeforeCall?.Invoke(FileCall.Sync, folder);
         faults.BeforeSyncOfNames(FolderAt(folder).PendingChanges);
         if (faults.Fails(DiskRequests.Syncs))
             throw DiskFailure();
@@ -134,12 +140,14 @@ internal sealed class ProcessFiles(MemoryDisk disk, CallFaults faults, TimeProvi
     private void Add(string path, object item)
     {
         MemoryFolder folder = FolderAt(ParentOf(path)!);
+        BeforeCall?.Invoke(FileCall.Create, path);
         BeforeGrowth(faults);
         folder.Add(NameOf(path), item);
     }
 
     private object? Find(string path)
     {
+        disk.CountCall();
         object? found = disk.Root;
         foreach (Range name in path.AsSpan().SplitAny(Slashes))
         {
@@ -154,7 +162,8 @@ internal sealed class ProcessFiles(MemoryDisk disk, CallFaults faults, TimeProvi
     private MemoryFolder FolderAt(string path) =>
         Find(path) as MemoryFolder ?? throw new DirectoryNotFoundException($"There is no folder '{path}'.");
 
-    private sealed class OpenFile(MemoryFile content, CallFaults faults, TimeProvider time, HashSet<OpenFile> open) : IFile
+    private sealed class OpenFile(
+        ProcessFiles files, string path, MemoryFile content, MemoryDisk disk, CallFaults faults, TimeProvider time) : IFile
     {
         private bool _isClosed;
 
@@ -163,6 +172,7 @@ internal sealed class ProcessFiles(MemoryDisk disk, CallFaults faults, TimeProvi
             get => Content.Length;
             set
             {
+                files.BeforeCall?.Invoke(FileCall.Resize, path);
                 BeforeGrowth(faults);
                 Content.SetLength(value);
                 Content.LastWrite = time.GetUtcNow().UtcDateTime;
@@ -171,19 +181,25 @@ internal sealed class ProcessFiles(MemoryDisk disk, CallFaults faults, TimeProvi
 
         public MemoryFile Content => _isClosed ? throw new ObjectDisposedException("file") : content;
 
-        public int Read(Span<byte> bytes, long offset) =>
-            faults.Fails(DiskRequests.Reads) ? throw DiskFailure() : Content.Read(bytes, offset);
+        public int Read(Span<byte> bytes, long offset)
+        {
+            int read = faults.Fails(DiskRequests.Reads) ? throw DiskFailure() : Content.Read(bytes, offset);
+            disk.CountCall(read);
+            return read;
+        }
 
         public void Write(ReadOnlySpan<byte> bytes, long offset) => Write([bytes.ToArray()], offset);
 
         public void Write(IReadOnlyList<ReadOnlyMemory<byte>> pieces, long offset)
         {
+            files.BeforeCall?.Invoke(FileCall.Write, path);
             BeforeGrowth(faults, () => Put(pieces, offset, faults.Draws.NextInt64(1 + pieces.Sum(piece => (long)piece.Length))));
             Put(pieces, offset, long.MaxValue);
         }
 
         public void Sync(bool withMetadata = false)
         {
+            files.BeforeCall?.Invoke(FileCall.Sync, path);
             faults.BeforeChange();
             if (!faults.Fails(DiskRequests.Syncs))
             {
@@ -199,7 +215,7 @@ internal sealed class ProcessFiles(MemoryDisk disk, CallFaults faults, TimeProvi
         public void Dispose()
         {
             _isClosed = true;
-            open.Remove(this);
+            files._open.Remove(this);
         }
 
         private void Put(IReadOnlyList<ReadOnlyMemory<byte>> pieces, long offset, long bytesMax)

@@ -23,10 +23,16 @@ public static class SimulatedRarePaths
     /// <summary>A power cut undoes the creation, renaming or deletion of a file.</summary>
     public const string NameLost = "power cut lost a file name";
 
+    /// <summary>A copy of a disk is started after a kill or a power cut at a sampled file call.</summary>
+    public const string CopyCrashed = "copy crashed";
+
+    /// <summary>A copy of a disk is started after damage to one of its records or files.</summary>
+    public const string CopyDamaged = "copy damaged";
+
     /// <summary>All of them, and the <see cref="RarePaths"/> of the stores.</summary>
     public static IReadOnlyList<string> All { get; } =
     [
-        WriteInterrupted, StartInterrupted, StartFailed, ContentLost, NameLost, .. RarePaths.All,
+        WriteInterrupted, StartInterrupted, StartFailed, ContentLost, NameLost, CopyCrashed, CopyDamaged, .. RarePaths.All,
         .. Enum.GetValues<FolderPart>().Select(Repair),
     ];
 

@@ -1,5 +1,4 @@
 using System.Diagnostics.CodeAnalysis;
-using Akka.Actor;
 using Aurigraph.Storage;
 using Aurigraph.Storage.Machines;
 
@@ -65,31 +64,7 @@ internal sealed class SimulatedWriter : IWriteQueue
 
     private void Write(IQueuedWrite[] group)
     {
-        if (_process.Watcher is { } watcher && _process.Faults.MayInterrupt)
-            group = [.. group.Select(write => new WatchedWrite(write, () => watcher.OnDoubt(_thread)))];
         _commit.Write(group);
         _process.Watcher?.OnCommitted(_thread);
-    }
-
-    private sealed class WatchedWrite(IQueuedWrite write, Action look) : IQueuedWrite
-    {
-        public long Bytes => write.Bytes;
-
-        public IActorRef? ReplyTo => write.ReplyTo;
-
-        public object? Completion => write.Completion;
-
-        public void Stage()
-        {
-            look();
-            try
-            {
-                write.Stage();
-            }
-            finally
-            {
-                look();
-            }
-        }
     }
 }

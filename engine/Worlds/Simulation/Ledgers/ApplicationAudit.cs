@@ -23,8 +23,9 @@ internal sealed class ApplicationAudit(ExperimentDefinition experiment, Action<s
     /// <summary>The name of the safety property.</summary>
     public const string Property = "application";
 
-    private readonly ScheduledApplication _versions =
-        new(experiment.Application ?? new Payments(experiment.Workload.Mix), experiment.Schedule);
+    private readonly PlainSchedule _versions =
+        new(experiment.Application ?? new Payments(experiment.Workload.Mix), experiment.Schedule.EarlierVersions,
+            experiment.Schedule.SkippedCalls);
     private readonly AccountValues _before = new(), _after = new();
 
     // For each entry, the effects of its executed calls, in their order.

@@ -2,6 +2,7 @@ using Aurigraph.Node.Archives;
 using Aurigraph.Node.Events;
 using Aurigraph.Node.Ports;
 using Aurigraph.Ordering.Batches;
+using Aurigraph.Simulation.Crashes;
 using Aurigraph.Simulation.World;
 using Aurigraph.Storage.Archives;
 using Aurigraph.Units;
@@ -32,6 +33,9 @@ internal sealed class ArchiveAudit(NodeId node, FullDetail world) : INodeProbe
     private long _applied;
     private long _lastDeletedSegment;
     private long _deletedUpTo;
+
+    /// <summary>Whether the retention has deleted segments since the node started.</summary>
+    public bool HasDeleted => _lastDeletedSegment > 0;
 
     private IReadOnlyList<EntryFacts> Entries => world.Ledger.Entries;
 
@@ -92,31 +96,59 @@ internal sealed class ArchiveAudit(NodeId node, FullDetail world) : INodeProbe
         (_lastDeletedSegment, _deletedUpTo) = (deletion.LastSegment, deletion.Last);
     }
 
+    /// <summary>What an open archive that is durable up to an entry must keep. For null, what it had when it was last closed.</summary>
+    public Holdings Owed(ArchiveFeed? archive, long end) =>
+        archive is null ? new Holdings(_had, _expired) : new Holdings([.. Claimed(archive, end)], archive.Expired);
+
+    /// <summary>Judges the archive on a copy of the node's disk. Returns the violation, if any.</summary>
+    /// <param name="copy">The archive.</param>
+    /// <param name="found">What its start has found.</param>
+    /// <param name="owed">What it must have.</param>
+    /// <param name="excuses">What it may have lost.</param>
+    public string? Compare(ArchiveFeed copy, Acknowledged found, Holdings owed, Excuses excuses)
+    {
+        if (copy.Expired < owed.Expired && !excuses.MayLackStart)
+            return $"{Property}: {node} starts, and has forgotten that it deleted the entries up to {owed.Expired}";
+        HashSet<long> lost = [.. excuses.LostEntries, .. Between(0, excuses.MayLackStart ? Math.Max(owed.Expired, _applied) : 0)];
+        IEnumerable<long> due = owed.Batches.Where(index => index > copy.Expired).Except(excuses.LostEntries);
+        return due.Except(Claimed(copy, found.ArchiveEnd)).FirstOrDefault() is > 0 and long missing
+            ? $"{Property}: {node} starts without entry {missing}, which it had, and no fault explains that"
+            : Read(copy, Math.Max(found.ArchiveEnd, found.Checkpoint.Value), lost);
+    }
+
     /// <summary>Reads the archive. It must have each batch between its start and its end, or name a gap that has a reason. Returns the
     /// violation, if any.</summary>
-    public string? Read(ArchiveFeed archive)
+    /// <param name="archive">The archive.</param>
+    /// <param name="end">The entry that it must reach.</param>
+    /// <param name="lost">Further entries that it has a reason to lack.</param>
+    public string? Read(ArchiveFeed archive, long end, HashSet<long> lost)
     {
         IReadOnlyList<ArchiveGap> gaps = archive.FindGaps();
         long next = archive.Expired + 1;
         ArchiveReader reader = archive.ReadFrom(next);
         while (reader.Next() is { } archived && archived.Index < Entries.Count)
         {
-            if (Between(next - 1, archived.Index - 1).FirstOrDefault(index => IsBatch(index) && !IsIn(gaps, index)) is > 0 and long missing)
-                return $"{Property}: {node} lacks entry {missing}, and names no gap there";
+            if (Unnamed(gaps, next, archived.Index - 1) is { } hole)
+                return hole;
             BatchReference? batch = Entries[(int)archived.Index].Batch;
             if (archived.Batch?.Id != batch?.Id || (batch is not null && !batch.Digest.Matches(reader.ReadBody())))
                 return $"{Property}: entry {archived.Index} of {node} is not the one that was committed";
             next = archived.Index + 1;
         }
         IEnumerable<long> named = gaps.SelectMany(gap => Between(gap.First - 1, gap.Last));
-        return named.FirstOrDefault(index => IsBatch(index) && !_excused.Contains(index)) is > 0 and long unexplained
-            ? $"{Property}: {node} lacks entry {unexplained}, and no fault or snapshot explains that" : null;
+        long unexplained = named.FirstOrDefault(index => IsBatch(index) && !_excused.Contains(index) && !lost.Contains(index));
+        return unexplained > 0
+            ? $"{Property}: {node} lacks entry {unexplained}, and no fault or snapshot explains that" : Unnamed(gaps, next, end);
     }
 
     private static bool IsIn(IReadOnlyList<ArchiveGap> gaps, long index) => gaps.Any(gap => gap.First <= index && index <= gap.Last);
 
     private static IEnumerable<long> Between(long after, long last) =>
         Enumerable.Range((int)after + 1, (int)Math.Max(0, last - after)).Select(index => (long)index);
+
+    private string? Unnamed(IReadOnlyList<ArchiveGap> gaps, long first, long last) =>
+        Between(first - 1, last).FirstOrDefault(index => IsBatch(index) && !IsIn(gaps, index)) is > 0 and long missing
+            ? $"{Property}: {node} lacks entry {missing}, and names no gap there" : null;
 
     private bool IsBatch(long index) => Entries.ElementAtOrDefault((int)index)?.Results is not null;
 
@@ -125,4 +157,9 @@ internal sealed class ArchiveAudit(NodeId node, FullDetail world) : INodeProbe
         IReadOnlyList<ArchiveGap> gaps = archive.FindGaps();
         return Between(archive.Expired, end).Where(index => IsBatch(index) && !IsIn(gaps, index));
     }
+
+    /// <summary>What an archive holds durably.</summary>
+    /// <param name="Batches">The indexes of its batches.</param>
+    /// <param name="Expired">The last index that its retention has deleted; 0 if there is none.</param>
+    internal sealed record Holdings(long[] Batches, long Expired);
 }

@@ -1,5 +1,6 @@
 using System.Runtime.ExceptionServices;
 using Aurigraph.Node.Ledger;
+using Aurigraph.Simulation.Crashes;
 using Aurigraph.Simulation.Files;
 using Aurigraph.Simulation.Storage;
 using Aurigraph.Simulation.World;
@@ -56,18 +57,16 @@ internal sealed class FolderAudit(StoresOnFiles stores, FullDetail world, Seeded
         // Only whole checkpoints hold ordered nonces.
         StateStoreSettings[] layouts = _accounts.HasNonces ? [whole] : [pages, whole, pages with { AccountsOnDisk = _accounts }];
         StateStoreSettings other = layouts[draws.NextInt64(layouts.Length)];
-        SimulatedProcess interrupted = stores.NewProcessOn(_disk, draws);
+        CopyProcess interrupted = stores.NewProcessOn(_disk, draws);
         interrupted.Faults.Interrupt(() => Open(interrupted, other));
-        interrupted.Kill(isInMidWrite: false);
         _disk.CutPower(draws);
         return Compare(other) ?? (other.AccountsOnDisk is null ? null : Compare(layouts[draws.NextInt64(2)]));
     }
 
     private string? Compare(StateStoreSettings layout)
     {
-        SimulatedProcess process = stores.NewProcessOn(_disk, draws);
+        CopyProcess process = stores.NewProcessOn(_disk, draws);
         (LedgerState state, ulong hash, AccountBook? book) = Open(process, layout);
-        process.Kill(isInMidWrite: false);
         LogIndex stored = stores.State.Recover()?.Applied ?? LogIndex.Zero;
         bool isRight = state.Applied == stored && hash == world.Ledger.Entries[(int)stored.Value].Hash;
         for (long account = 0; book is not null && isRight && account < _accounts.Count; account++)
@@ -78,7 +77,7 @@ internal sealed class FolderAudit(StoresOnFiles stores, FullDetail world, Seeded
     }
 
     /// <summary>Returns the stored state, the hash of its balances and records, and the balances unless they stay on disk.</summary>
-    private (LedgerState, ulong, AccountBook?) Open(SimulatedProcess process, StateStoreSettings layout)
+    private (LedgerState, ulong, AccountBook?) Open(CopyProcess process, StateStoreSettings layout)
     {
         NodeStorageSettings settings = stores.Settings with { State = layout };
         NodeStorage storage = StorageProvider.Open(process.At(stores.Folder.Text), settings, ExceptionDispatchInfo.Throw, process.Time);

@@ -20,18 +20,11 @@ internal sealed class FolderCopy(StoresOnFiles stores, SeededGenerator draws)
         var disk = new MemoryDisk();
         disk.Restore(copy);
         disk.Root.SyncAll();
-        SimulatedProcess process = stores.NewProcessOn(disk, draws);
-        try
-        {
-            NodeStorage storage = StorageProvider.Open(process.At(stores.Folder.Text), settings, ExceptionDispatchInfo.Throw, process.Time);
-            T found = read(storage);
-            // A simulated machine does all work at once.
-            bool isClosed = storage.DisposeAsync().AsTask().IsCompletedSuccessfully && !((ProcessFiles)process.Files).OpenFiles.Any();
-            return isClosed ? found : throw new InvariantException(settings.Node, "its stores do not close all their files");
-        }
-        finally
-        {
-            process.Kill(isInMidWrite: false);
-        }
+        CopyProcess process = stores.NewProcessOn(disk, draws);
+        NodeStorage storage = StorageProvider.Open(process.At(stores.Folder.Text), settings, ExceptionDispatchInfo.Throw, process.Time);
+        T found = read(storage);
+        // A simulated machine does all work at once.
+        bool isClosed = storage.DisposeAsync().AsTask().IsCompletedSuccessfully && !process.HasOpenFiles;
+        return isClosed ? found : throw new InvariantException(settings.Node, "its stores do not close all their files");
     }
 }

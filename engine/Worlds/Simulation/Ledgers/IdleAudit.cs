@@ -36,7 +36,7 @@ internal sealed class IdleAudit(SimulatedWorld world, FullDetail full, SeededGen
     /// <summary>An archive keeps its last entry, and so the empty segments that each start has added since. Only the last transactions
     /// let it delete those, and a network that waits for a stopped node to agree on its version takes no calls.</summary>
     private IEnumerable<string> ExpiredSegments =>
-        full.TakesLoad ? Running.SelectMany(node => FileAudit.Expired(StoresOf(node), world.Experiment)) : [];
+        full.Agreement.IsLoadDue ? Running.SelectMany(node => FileAudit.Expired(StoresOf(node), world.Experiment)) : [];
 
     private IEnumerable<SimulatedNode> Running => world.Nodes.Where(node => node.IsUp);
 
@@ -57,8 +57,8 @@ internal sealed class IdleAudit(SimulatedWorld world, FullDetail full, SeededGen
         }
         foreach (StoresOnFiles stores in Shuffled.Where(_ => isSynced).DistinctBy(node => node.Id.Role).Select(StoresOf))
         {
-            full.Note(new RepairAudit(stores, draws).Run() ?? new SettingsAudit(stores, full, draws).Run()
-                ?? new RecoveryAudit(stores, full.Ledger, draws).Run());
+            full.Note(new RepairAudit(stores, draws).Run() ?? new SettingsAudit(stores, full, draws).Run());
+            full.Crashes?.AtRest(stores);
         }
         NodeId leader = world.Recorder.Leadership.Leader;
         _atRest = [.. Shuffled.DistinctBy(node => (node.Id.Role, node.Id == leader)).Select(node => new RestAudit(node))];

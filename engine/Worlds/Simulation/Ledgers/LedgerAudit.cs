@@ -34,7 +34,9 @@ internal sealed class LedgerAudit(SimulatedWorld world, Action<string?> note, Ap
     // For each node: it has executed every batch after this entry itself, since its start or its last snapshot.
     private readonly Dictionary<NodeId, LogIndex> _executesAfter = [];
     private readonly HashSet<NodeId> _takingPart = [];
-    private int _version = PeerVersions.Oldest;
+
+    /// <summary>The newest protocol version that a committed entry needs.</summary>
+    public int Version { get; private set; } = PeerVersions.Oldest;
 
     /// <summary>Whether the <see cref="LedgerSwitch"/> is committed.</summary>
     public bool HasSwitched { get; private set; }
@@ -201,10 +203,10 @@ internal sealed class LedgerAudit(SimulatedWorld world, Action<string?> note, Ap
     /// others.</summary>
     private void RequireVersion(LogIndex index, int needed)
     {
-        if (needed <= _version)
+        if (needed <= Version)
             return;
-        _version = needed;
-        if (world.Nodes.FirstOrDefault(node => TakesPart(node.Id) && node.NewestVersion < needed) is { } older)
+        Version = needed;
+        if (world.Full!.Listed.FirstOrDefault(node => TakesPart(node.Id) && node.NewestVersion < needed) is { } older)
             note($"{Property}: entry {index} needs protocol version {needed}, so the release of {older.Id} cannot read it");
     }
 

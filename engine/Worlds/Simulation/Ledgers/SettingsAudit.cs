@@ -58,7 +58,7 @@ internal sealed class SettingsAudit(StoresOnFiles stores, FullDetail world, Seed
     {
         if (world.Experiment.Workload.Mix is null && LoggedBatches.Any())
             yield return new("another size of transactions", Own with { TransactionSize = Own.TransactionSize + 1 });
-        if (Node.Role == NodeRole.Validator)
+        if (stores.Log.Recover().State?.ProtocolState is not null)
             yield return new("another protocol", Own with { Protocol = OrderingProtocols.All.First(other => other != Own.Protocol) });
         if (world.Ledger.Entries[(int)Stored] is var facts && facts.Hash != facts.Records.Hash && Stored > 0)
             yield return new("too few accounts", Own with { Accounts = Own.Accounts with { Count = 2 } });

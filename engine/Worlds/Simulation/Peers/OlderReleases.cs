@@ -32,6 +32,9 @@ internal static class OlderReleases
     /// <summary>The version that the digest of a body needs.</summary>
     public static int VersionFor(BatchDigest digest, ReadOnlySpan<byte> body) => digest == BatchDigest.Of(body) ? PeerVersions.Oldest : 7;
 
+    /// <summary>The version that a node waits for before it takes calls. With records, that is the same for all calls.</summary>
+    public static int VersionForCalls(bool hasRecords) => hasRecords ? 7 : 6;
+
     /// <summary>The version that a transaction needs.</summary>
     public static int VersionFor(ReadOnlySpan<byte> transaction) =>
         Call.HasKeys(transaction) ? 7 : Call.IsMarked(transaction) ? 6

@@ -29,24 +29,15 @@ internal static class PeerBacklog
 
     private static IEnumerable<string> OldVersions(SimulatedWorld world)
     {
-        IEnumerable<SimulatedNode> validators = world.Nodes.Where(n => n.Id.Role == NodeRole.Validator);
-        SimulatedNode[] awaited = Awaited(world);
-        if (!validators.All(v => v.IsUp && awaited.All(n => n == v || AreConnected(n, v))))
+        PlainAgreement agreement = world.Full!.Agreement;
+        IEnumerable<SimulatedNode> validators = agreement.Members.Where(n => n.Id.Role == NodeRole.Validator);
+        SimulatedNode[] awaited = agreement.Awaited;
+        if (agreement.Spoken is not { } spoken || !validators.All(v => awaited.All(n => n == v || AreConnected(n, v))))
             return [];
-        int spoken = awaited.Length == world.Nodes.Count
-            ? awaited.Min(n => n.NewestVersion) : world.Experiment.Live.ProtocolVersion ?? PeerVersions.Newest;
         IEnumerable<string> behind = awaited.Where(n => n.Peers!.Agreement!.Status.StateVersion < spoken)
             .Select(n => $"{n.Id} does not use protocol version {spoken}, although all nodes speak it");
         bool lacksSwitch = spoken >= PeerVersions.WithHistories && world.Recorder.Leadership.CanCommit && !world.Full!.Ledger.HasSwitched;
         return lacksSwitch ? behind.Append("the ledger has not moved to its newest version") : behind;
-    }
-
-    /// <summary>A new network does not wait for nodes that have never run, once a node that admits transactions has.</summary>
-    private static SimulatedNode[] Awaited(SimulatedWorld world)
-    {
-        bool isNew = world.Experiment.Simulation.Founding
-            && world.Nodes.Any(node => node.HasRun && node.Id.Role == world.Experiment.Workload.SubmitTo);
-        return [.. world.Nodes.Where(node => node.HasRun || !isNew)];
     }
 
     private static IEnumerable<string> OpenGaps(SimulatedWorld world) =>

@@ -34,7 +34,9 @@ internal sealed class WarningAudit(SimulatedNode node, FullDetail world, IOperat
         }
     }
 
-    private string? Gaps => ((StoresOnFiles)node.Stores).Feed?.FindGaps() is [_, ..] gaps ? ArchiveGap.Describe(gaps) : null;
+    private StoresOnFiles Stores => (StoresOnFiles)node.Stores;
+
+    private string? Gaps => Stores.Feed?.FindGaps() is [_, ..] gaps ? ArchiveGap.Describe(gaps) : null;
 
     private bool HasFailedCall => world.Experiment.Application is not null && node.Id.Role != NodeRole.Slim
         && world.Application.LastFailedEntry > world.Ledger.ExecutesAfter(node.Id).Value;
@@ -59,8 +61,11 @@ internal sealed class WarningAudit(SimulatedNode node, FullDetail world, IOperat
     private bool IsExplained(string warning)
     {
         bool Says(string words) => warning.Contains(words, StringComparison.Ordinal);
-        if (Says("cannot record") || Says("cannot give"))
-            return node.Stores.Errors.Count > 0 || Repairs.Contains(FolderPart.Segment);
+        if (Says("cannot record"))
+            return node.Stores.Errors.Count > 0;
+        // The retention may delete entries while another node is fetching them.
+        if (Says("cannot give"))
+            return node.Stores.Errors.Count > 0 || Repairs.Contains(FolderPart.Segment) || Stores.ArchiveAudit.HasDeleted;
         if (Says("matches its digest"))
             return world.Experiment.Simulation.DamagedBodies > 0;
         // A leader that has been deposed without knowing it lacks entries for a moment.

@@ -16,7 +16,8 @@ internal static class RecoveryJudge
     public const string Survival = "survival";
 
     /// <summary>Describes what has not recovered; null if the system has.</summary>
-    public static string? Violation(SimulatedWorld world) => Death(world) ?? Backlog(world);
+    public static string? Violation(SimulatedWorld world) => Death(world) ?? Backlog(world)
+        ?? (world.Closing?.Shortfall is { } shortfall ? $"{Property}: {shortfall}" : null);
 
     /// <summary>A container that never started has not died, and the result names it anyway.</summary>
     private static string? Death(SimulatedWorld world)

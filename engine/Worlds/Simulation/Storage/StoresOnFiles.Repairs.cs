@@ -1,4 +1,5 @@
 using Aurigraph.Experiment.Faults;
+using Aurigraph.Simulation.Crashes;
 using Aurigraph.Simulation.Files;
 using Aurigraph.Simulation.Recording;
 using Aurigraph.Storage;
@@ -26,6 +27,9 @@ internal sealed partial class StoresOnFiles
     // Without syncs, a power cut may damage anything.
     private bool _hasLostAnything;
 
+    // Whether somebody has changed the folder since the last start, so that only the next one shows what it holds.
+    private bool _isHandled;
+
     // Copies of the disk from the last two crashes; only in a scenario that needs an outdated one.
     private (MemoryFolder? Older, MemoryFolder? Last) _copies;
 
@@ -41,9 +45,13 @@ internal sealed partial class StoresOnFiles
     /// <summary>The data folder, as the disk has it; null if there is none.</summary>
     public MemoryFolder? Data => DataIn(_disk.Root);
 
-    private MemoryFolder ArchiveFolder => (MemoryFolder)Data!.Entries[FolderDamage.Archive];
+    /// <summary>Whether the disk holds what the node has written to it, and nothing else.</summary>
+    public bool IsIntact => !IsDamaged && !IsForeign && !_isHandled && _backup is null;
 
-    private bool HasWrongDates => Experiment.Faults.Any(fault => fault is ClockFault { DateError.Nanoseconds: not 0 });
+    /// <summary>Whether the time of day is wrong at some time of the run.</summary>
+    public bool HasWrongDates => Experiment.Faults.Any(fault => fault is ClockFault { DateError.Nanoseconds: not 0 });
+
+    private MemoryFolder ArchiveFolder => (MemoryFolder)Data!.Entries[FolderDamage.Archive];
 
     /// <summary>Finds the data folder on the disk, or on a copy of it; null if there is none.</summary>
     public MemoryFolder? DataIn(MemoryFolder root) =>
@@ -78,7 +86,7 @@ internal sealed partial class StoresOnFiles
         _process.Reached(SimulatedRarePaths.Repair(damage.Part));
         Forget(damage.Part);
         if (damage.Part == FolderPart.Segment)
-            _archive.OnSegmentLost(((MemoryFile)damage.Holder.Entries[damage.Name]).Length);
+            ArchiveAudit.OnSegmentLost(((MemoryFile)damage.Holder.Entries[damage.Name]).Length);
         _protocol = damage.Part == FolderPart.Protocol ? ((MemoryFile)damage.Holder.Entries[damage.Name]).Copy() : null;
         FolderDamage? garbled = draws.NextDouble() < MissingChance ? null
             : damage.Part != FolderPart.Log ? damage.Garble(draws)
@@ -125,14 +133,17 @@ internal sealed partial class StoresOnFiles
     private void Await(FolderDamage? damage, bool isAttended)
     {
         _disk.Root.SyncAll();
-        (_damage, _isAttended, _backup) = (damage, isAttended, null);
+        (_damage, _isAttended, _backup, _isHandled) = (damage, isAttended, null, true);
     }
 
     private void OnStarted()
     {
         if (_damage is { MustBeRefused: true } unnoticed)
             _world.Note($"damage is detected: {_node.Id} starts, although a bit of its `{unnoticed.Name}` has flipped");
-        (_damage, _backup) = (null, null);
+        Excuses excuses = Excuses.OfCrash with { Damaged = _damage?.Name };
+        if (!_hasLostAnything && !IsForeign && excuses.FaultOf(_storage!.RecoveryNotes, HasWrongDates) is { } fault)
+            _world.Note($"damage is detected: {_node.Id} starts, and {fault}");
+        (_damage, _backup, _isHandled) = (null, null, false);
     }
 
     /// <summary>Judges a refusal that no failing disk has caused. Returns whether an operator has repaired the folder.</summary>
@@ -164,7 +175,8 @@ internal sealed partial class StoresOnFiles
             Data!.Add(damage.Name, ProtocolOfPeer() ?? _protocol!);
         foreach (string name in Data!.Entries.Keys.Where(name => damage.CostsFolder && name != FolderDamage.Archive).ToArray())
             Data.Remove(name);
-        foreach (FolderPart part in damage.CostsFolder ? [FolderPart.Log, FolderPart.State, FolderPart.Protocol] : (FolderPart[])[])
+        FolderPart[] lost = damage.CostsFolder ? [FolderPart.Log, FolderPart.State, FolderPart.Protocol, FolderPart.Settings] : [];
+        foreach (FolderPart part in lost)
             Forget(part);
         Await(null, isAttended: false);
     }
@@ -176,12 +188,12 @@ internal sealed partial class StoresOnFiles
     {
         _audit.Forget(part);
         if (part == FolderPart.Start)
-            _archive.OnStartLost();
+            ArchiveAudit.OnStartLost();
     }
 
     private void ForgetAll()
     {
         Array.ForEach(Enum.GetValues<FolderPart>(), Forget);
-        _archive.Forget();
+        ArchiveAudit.Forget();
     }
 }

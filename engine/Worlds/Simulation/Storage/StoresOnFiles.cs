@@ -5,6 +5,7 @@ using Aurigraph.Node.Agreement;
 using Aurigraph.Node.Events;
 using Aurigraph.Node.Ledger;
 using Aurigraph.Node.Ports;
+using Aurigraph.Simulation.Crashes;
 using Aurigraph.Simulation.Files;
 using Aurigraph.Simulation.Ledgers;
 using Aurigraph.Simulation.Peers;
@@ -28,8 +29,7 @@ internal sealed partial class StoresOnFiles : INodeStores
     private readonly SeededGenerator _generator;
     private readonly Action _diskFailed;
     private readonly MemoryDisk _disk = new();
-    private readonly DurabilityAudit _audit = new();
-    private readonly ArchiveAudit _archive;
+    private readonly DurabilityAudit _audit;
     private SimulatedProcess _process;
     private NodeStorage? _storage;
     private AgreementFiles? _files;
@@ -58,7 +58,8 @@ internal sealed partial class StoresOnFiles : INodeStores
         NodeStorageSettings stored = LedgerSetup.StorageOf(Experiment, node.Container.Definition, _settings);
         // The model of lookups has the threads, so each lookup reaches it in one piece.
         Settings = stored with { SegmentSize = Experiment.Simulation.SegmentSize, State = stored.State with { ReadThreads = 1 } };
-        (_process, _archive, _needsPreset) = (NewProcess(), new ArchiveAudit(node.Id, world), !Experiment.Simulation.Founding);
+        (_audit, ArchiveAudit) = (new DurabilityAudit(node.Id, world.Actors), new ArchiveAudit(node.Id, world));
+        (_process, _needsPreset) = (NewProcess(), !Experiment.Simulation.Founding);
     }
 
     /// <inheritdoc/>
@@ -97,6 +98,24 @@ internal sealed partial class StoresOnFiles : INodeStores
     /// <summary>The trail of the node's latest start; null before the first.</summary>
     public LedgerTrail? Trail => _files?.Trail;
 
+    /// <summary>Checks the archive.</summary>
+    public ArchiveAudit ArchiveAudit { get; }
+
+    /// <inheritdoc cref="DurabilityAudit.Owed"/>
+    public Acknowledged Owed => _audit.Owed;
+
+    /// <summary>Whether the node has started, and has not crashed since.</summary>
+    public bool IsOpen => _audit.IsOpen;
+
+    /// <summary>The archive of open stores; null if they keep none, or are not open.</summary>
+    public ArchiveFeed? OpenArchive => IsOpen ? _feed : null;
+
+    /// <summary>Whether the latest start has found the file with the protocol versions.</summary>
+    public bool HasFoundProtocol { get; private set; }
+
+    /// <inheritdoc cref="SimulatedNode.NewestVersion"/>
+    public int NewestVersion => _node.NewestVersion;
+
     private ExperimentDefinition Experiment => _world.Experiment;
 
     /// <inheritdoc/>
@@ -116,9 +135,10 @@ internal sealed partial class StoresOnFiles : INodeStores
             return OnRefused(refusal) ? Open() : refusal.Message;
         }
         OnStarted();
-        _world.Note(_audit.OnOpened(_node.Id, _storage!, _files!.Versions));
+        HasFoundProtocol = Folder.Child("protocol").IsFile;
+        _world.Note(_audit.OnOpened(_storage!, _files!, Folder.Child("settings").IsFile));
         if (_feed is not null && !IsForeign)
-            _archive.OnOpened(_feed, _storage!.ArchiveEnd, State.Recover()?.Applied ?? LogIndex.Zero);
+            ArchiveAudit.OnOpened(_feed, _storage!.ArchiveEnd, State.Recover()?.Applied ?? LogIndex.Zero);
         _lastLog = Log.Recover().State is { } log ? new StoredLog(log.LogBegin, log.Entries) : new StoredLog(null, []);
         if (_feed is not null)
             StartRetention(_feed);
@@ -132,14 +152,14 @@ internal sealed partial class StoresOnFiles : INodeStores
             BodyReportingLog.ReportFound(_storage!, State.Recover()?.Applied ?? LogIndex.Zero, settings.Self, _world.Recorder);
         NodePorts own = ports with
         {
-            Log = new BodyReportingLog(new TimedLog(Log, _times), settings.Self, ports.Probe, _world.Actors),
-            Probe = _feed is null ? ports.Probe : new ProbeChain(ports.Probe, IsForeign ? _feed : new ProbeChain(_feed, _archive)),
-            Peers = ports.Peers! with { Folder = _files, Archive = _feed is null ? null : new ArchiveContent(_feed) },
+            Log = new BodyReportingLog(new TimedLog(_audit.Log, _times), settings.Self, ports.Probe, _world.Actors),
+            Probe = _feed is null ? ports.Probe : new ProbeChain(ports.Probe, IsForeign ? _feed : new ProbeChain(_feed, ArchiveAudit)),
+            Peers = ports.Peers! with { Folder = _audit.Files, Archive = _feed is null ? null : new ArchiveContent(_feed) },
         };
         NodeSettings started = _settings with
         {
             StartedAt = _process.Time.GetUtcNow().ToUnixTimeMilliseconds(),
-            Peers = _settings.Peers with { NewestVersion = _node.NewestVersion },
+            Peers = _settings.Peers with { NewestVersion = NewestVersion, Nodes = [.. _world.Listed.Select(node => node.Id)] },
             Application = HasChangedRules ? new ChangedRules(_settings.Application!) : _settings.Application,
         };
         return (started, _world.Complete(_node, started, own));
@@ -174,9 +194,9 @@ internal sealed partial class StoresOnFiles : INodeStores
     {
         _lastLog = Durable;
         if (_feed is not null && !IsForeign)
-            _archive.OnClosed(_feed, _storage!.ArchiveEnd);
+            ArchiveAudit.OnClosed(_feed, _storage!.ArchiveEnd);
         _process.Kill(isInMidWrite: disk is DiskAfterCrash.Torn or DiskAfterCrash.Unsynced);
-        _audit.OnClosed(_node.Peers!.Agreement!.Status);
+        _audit.OnClosed();
         KeepCopy();
     }
 
@@ -185,7 +205,7 @@ internal sealed partial class StoresOnFiles : INodeStores
     {
         _disk.Wipe();
         ForgetAll();
-        (_lastLog, _needsPreset, _backup) = (new StoredLog(null, []), false, null);
+        (_lastLog, _needsPreset, _backup, _isHandled) = (new StoredLog(null, []), false, null, true);
         (_damage, _hasLostAnything, IsForeign, HasChangedRules) = (null, false, false, false);
     }
 
@@ -209,19 +229,28 @@ internal sealed partial class StoresOnFiles : INodeStores
     }
 
     /// <summary>Reads the archive of a running node, if it keeps one. Returns the violation, if any.</summary>
-    public string? CheckArchive() => Feed is { } feed && !IsForeign ? _archive.Read(feed) : null;
+    public string? CheckArchive() => Feed is { } feed && !IsForeign ? ArchiveAudit.Read(feed, end: 0, lost: []) : null;
 
-    /// <summary>Starts a process on another disk, whose writes nobody follows.</summary>
-    public SimulatedProcess NewProcessOn(MemoryDisk disk, SeededGenerator draws) =>
-        new(_world.Kernel, disk, _times, draws, () => _node.Clock.DateError) { Constants = Experiment.Simulation.Constants };
+    /// <inheritdoc cref="MemoryDisk.Fork"/>
+    public MemoryDisk ForkDisk() => _disk.Fork();
 
-    private SimulatedProcess NewProcess() =>
-        new(_world.Kernel, _disk, _times, _generator.Derive("process", _processes++), () => _node.Clock.DateError)
+    /// <summary>Starts a process on a copy of the disk.</summary>
+    public CopyProcess NewProcessOn(MemoryDisk copy, SeededGenerator draws) =>
+        new(copy, draws, _process.Time.GetUtcNow()) { Constants = Experiment.Simulation.Constants };
+
+    private SimulatedProcess NewProcess()
+    {
+        SeededGenerator draws = _generator.Derive("process", _processes++);
+        var process = new SimulatedProcess(_world.Kernel, _disk, _times, draws, () => _node.Clock.DateError)
         {
             Constants = Experiment.Simulation.Constants,
             Watcher = _audit,
             RarePathTaken = path => _world.Recorder.On(new RarePathTaken(_node.Id, path)),
         };
+        if (_world.Crashes is { } sampler)
+            ((ProcessFiles)process.Files).BeforeCall = (call, path) => sampler.BeforeCall(this, call, path);
+        return process;
+    }
 
     /// <summary>The steps of a live node, up to the start of its actors.</summary>
     private void OpenFolder()
@@ -239,7 +268,7 @@ internal sealed partial class StoresOnFiles : INodeStores
     {
         var retention = new ArchiveRetention(feed, Experiment.Storage.Retention, () => long.MaxValue, _process.Time)
         {
-            Deleting = IsForeign ? _ => { } : _archive.OnDeleted,
+            Deleting = IsForeign ? _ => { } : ArchiveAudit.OnDeleted,
         };
         Task look = Task.CompletedTask;
         _ = _process.Time.CreateTimer(Look, null, retention.Interval, retention.Interval);

@@ -15,25 +15,40 @@ using Aurigraph.Units;
 namespace Aurigraph.Simulation.World;
 
 /// <summary>Ends a run with <c>simulation.closing</c>. A network that has nothing to do looks healthy whatever is wrong with it. So after
-/// the last fault, an operator starts the nodes that are still down, clients send transactions of every kind, and what the nodes hold is
-/// audited. The run settles after each of these steps.</summary>
+/// the last fault, an operator upgrades, starts, repairs and removes nodes, clients send transactions of every kind that is due, and what
+/// the nodes hold is audited. The run settles after each of these steps.</summary>
 /// <param name="world">The world.</param>
 internal sealed class Closing(SimulatedWorld world) : IKernelEvent
 {
     private static readonly Duration Interval = Duration.FromMilliseconds(20);
 
     private readonly HashSet<NodeId> _started = [];
+    private readonly HashSet<NodeId> _removed = [];
     private readonly Queue<LastTransaction>[] _open = [.. world.Nodes.Select(_ => new Queue<LastTransaction>())];
     private bool _hasAudited;
+    private int _sent;
 
     /// <summary>Whether the last transactions were sent.</summary>
     public bool HasSent { get; private set; }
 
-    /// <summary>What the last transactions still lack, as clauses.</summary>
-    public IEnumerable<string> Backlog => _open.Where(queue => queue.Count > 0).Select(queue => queue.Peek().Lack ?? "a client is busy");
+    /// <summary>What must happen before the next step, as clauses.</summary>
+    public IEnumerable<string> Backlog => LacksLeader ? Unanswered.Prepend("a quorum of validators runs, but elects nobody") : Unanswered;
 
     /// <summary>Whether the world cannot settle until the operator takes the next step.</summary>
-    public bool AwaitsOperator => AwaitsFounders || AwaitsQuorum || AwaitsVersion || world.Nodes.Any(IsTooOld);
+    public bool AwaitsOperator => AwaitsFounders || AwaitsQuorum || AwaitsVersion || AwaitsRemoval || world.Nodes.Any(IsTooOld);
+
+    /// <summary>Why a run that has ended in peace has shown nothing, as a clause; null if it has.</summary>
+    public string? Shortfall => world.Recorder.Commits.Batches == 0 ? "the network has not executed a single transaction"
+        : !_hasAudited ? "the network has not come to rest, so the run could not close"
+        : _sent == 0 ? "no node has taken a last transaction"
+        : world.Full is { Agreement.IsLoadDue: false } ? "a node stays down, so the network cannot agree on a version with calls"
+        : null;
+
+    private IEnumerable<string> Unanswered => _open.Where(queue => queue.Count > 0).Select(queue => queue.Peek().Lack ?? "a client is busy");
+
+    private bool HasQuorum => world.Recorder.Members is var members && members.Counted.Count(v => world.Find(v).IsUp) >= members.Quorum;
+
+    private bool LacksLeader => !world.Recorder.Leadership.CanCommit && HasQuorum;
 
     /// <summary>Whether the network cannot be founded until the operator starts a validator.</summary>
     private bool AwaitsFounders => IsNew && world.Experiment.FirstVoters.Select(world.Find)
@@ -42,18 +57,32 @@ internal sealed class Closing(SimulatedWorld world) : IKernelEvent
     private bool IsNew => world.Experiment.Simulation.Founding && world.Recorder.Commits.Committed == LogIndex.Zero;
 
     /// <summary>Whether so many validators are down that nothing can be committed until the operator starts them.</summary>
-    private bool AwaitsQuorum => world.Recorder.Members is var members
-        && members.Counted.Count(voter => world.Find(voter).IsUp) < members.Quorum
-        && members.Counted.Select(world.Find).Any(CanBeStarted);
+    private bool AwaitsQuorum => !HasQuorum && world.Recorder.Members.Counted.Select(world.Find).Any(CanBeStarted);
 
     /// <summary>Whether the calls of the load are refused, and a stopped node may be what keeps the network at its old version. Clients
     /// that send a refused call again, with the transfers behind it, never let such a network come to rest.</summary>
-    private bool AwaitsVersion => world.Full is { TakesLoad: false } && world.Nodes.Any(CanBeStarted);
+    private bool AwaitsVersion => world.Full is { Agreement.IsLoadDue: false } && (world.Nodes.Any(CanBeStarted) || NextToWipe is not null);
+
+    /// <summary>Whether the validators wait for one that has left, as the operator reads in their status. Until the scenario no longer
+    /// lists that validator, it keeps the network at its old version.</summary>
+    private bool AwaitsRemoval => world.Nodes.Any(node => world.Faults.HasLeft(node) && !HasRemoved(node))
+        && world.Full?.Agreement.Spoken is { } spoken && MayRestartNodes
+        && !world.Nodes.Any(node => node.Peers?.Agreement!.Status.StateVersion >= spoken);
+
+    private bool MayRestartNodes => world.Recorder.Leadership.CanCommit && !world.Faults.AreMembersChanging;
+
+    /// <summary>A node that refuses its folder gets an empty one. As the manual demands, that is done for one node at a time, and only
+    /// while the network commits. A network that has never committed has nothing to lose.</summary>
+    private SimulatedNode? NextToWipe => !MayRestartNodes && !IsNew ? null
+        : world.Nodes.FirstOrDefault(node => !node.IsUp && world.Faults.MayRun(node) && node.Stores.IsDamaged);
+
+    /// <summary>Whether the operator has taken a validator out of the scenario.</summary>
+    public bool HasRemoved(SimulatedNode node) => _removed.Contains(node.Id);
 
     /// <summary>Takes the next step in a world that has settled. Returns false if none is left.</summary>
     public bool TakeStep()
     {
-        if (UpgradeOldNodes() || StartStoppedNodes())
+        if (UpgradeOldNodes() || StartStoppedNodes() || RemoveLeavers())
             return true;
         if (!HasSent)
             Send();
@@ -78,7 +107,7 @@ internal sealed class Closing(SimulatedWorld world) : IKernelEvent
                 queue.Dequeue();
             }
         }
-        if (Backlog.Any())
+        if (Unanswered.Any())
             world.Kernel.PostAfter(Interval * world.Experiment.Live.Slowdown, this);
     }
 
@@ -86,7 +115,7 @@ internal sealed class Closing(SimulatedWorld world) : IKernelEvent
 
     /// <summary>Whether a node's release keeps the calls of the load out, or a new network has moved on without waiting for it.</summary>
     private bool IsTooOld(SimulatedNode node) => node.IsUp && world.Full is { } full
-        && ((world.Experiment.Workload.Mix is not null && node.NewestVersion < world.Experiment.VersionForCalls())
+        && (node.NewestVersion < full.Agreement.OfLoad
             || (!full.Ledger.TakesPart(node.Id) && world.Nodes.Any(other => other.Peers?.Agreement?.Range.Oldest > node.NewestVersion)));
 
     private bool UpgradeOldNodes()
@@ -101,20 +130,30 @@ internal sealed class Closing(SimulatedWorld world) : IKernelEvent
         return refused.Length > 0;
     }
 
-    /// <summary>A node that refuses its folder gets an empty one. As the manual demands, that is done for one node at a time, and only
-    /// while the network commits. A network that has never committed has nothing to lose.</summary>
     private bool StartStoppedNodes()
     {
-        SimulatedNode[] stopped = [.. world.Nodes.Where(node => !node.IsUp && world.Faults.MayRun(node))];
-        SimulatedNode[] untried = [.. stopped.Where(node => _started.Add(node.Id))];
-        if (untried.Length == 0 && (world.Recorder.Leadership.CanCommit || IsNew)
-            && Array.Find(stopped, n => n.Stores.IsDamaged) is { } refusing)
+        SimulatedNode[] untried = [.. world.Nodes.Where(CanBeStarted)];
+        _started.UnionWith(untried.Select(node => node.Id));
+        if (untried.Length == 0 && NextToWipe is { } refusing)
         {
             refusing.Wipe();
             untried = [refusing];
         }
         world.Faults.Start(untried);
         return untried.Length > 0;
+    }
+
+    /// <summary>The operator stops all nodes, and starts them with a scenario that lacks the validators that have left.</summary>
+    private bool RemoveLeavers()
+    {
+        if (!AwaitsRemoval)
+            return false;
+        _removed.UnionWith(world.Nodes.Where(world.Faults.HasLeft).Select(node => node.Id));
+        SimulatedNode[] running = [.. world.Nodes.Where(node => node.IsUp)];
+        foreach (SimulatedNode node in running)
+            world.Faults.Crash(node, DiskAfterCrash.Kept);
+        world.Faults.Start(running);
+        return true;
     }
 
     private void Send()
@@ -127,6 +166,7 @@ internal sealed class Closing(SimulatedWorld world) : IKernelEvent
                 continue;
             foreach (LastTransaction transaction in TransactionsFor(node, place))
                 _open[place].Enqueue(transaction);
+            _sent += _open[place].Count;
         }
         world.Kernel.Post(this);
     }
@@ -138,7 +178,7 @@ internal sealed class Closing(SimulatedWorld world) : IKernelEvent
             yield return new LastTransaction(node, "transaction");
             yield break;
         }
-        int version = node.Peers!.Agreement!.Status.StateVersion;
+        int version = full.Agreement.Due;
         foreach ((int turn, (string kind, byte[] bytes)) in full.Transactions.OneOfEachKind().Index())
         {
             if (OlderReleases.VersionFor(bytes) > version)

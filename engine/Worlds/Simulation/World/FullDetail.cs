@@ -7,6 +7,7 @@ using Aurigraph.Node.Ledger;
 using Aurigraph.Node.Ports;
 using Aurigraph.Simulation.Clients;
 using Aurigraph.Simulation.Cores;
+using Aurigraph.Simulation.Crashes;
 using Aurigraph.Simulation.Files;
 using Aurigraph.Simulation.Ledgers;
 using Aurigraph.Simulation.Network;
@@ -45,6 +46,8 @@ internal sealed class FullDetail
         (_journal, _traffic) = (new JournalAudit(new KernelClock(Kernel), Note), new TrafficAudit(world, Note));
         _frames = new(() => Kernel.Now < world.Window.End ? Experiment.Simulation.DamagedBodies : 0, _draws.Derive("frames"), Note);
         _calm = CalmAudit.IsCalm(Experiment) ? new CalmAudit(world, Note) : null;
+        Agreement = new PlainAgreement(world);
+        Crashes = CrashSampler.IsUsedIn(Experiment) ? new CrashSampler(this, _draws.Derive("crash trials")) : null;
         Idle = new IdleAudit(world, this, _draws);
         Kernel.Post(_readiness);
         if (Experiment.MustRecover)
@@ -109,8 +112,14 @@ internal sealed class FullDetail
     /// <inheritdoc cref="CalmAudit.IsCalm"/>
     public bool IsCalm => _calm is not null;
 
-    /// <summary>Whether nodes take the kinds of the load. Calls wait until the network has agreed on a version that has them.</summary>
-    public bool TakesLoad => Experiment.Workload.Mix is null || _world.Nodes.Any(node => node.Peers?.Agreement!.AllowsCalls == true);
+    /// <summary>Says which protocol version and which transactions are due.</summary>
+    public PlainAgreement Agreement { get; }
+
+    /// <summary>Tries crashes and damage on copies of the disks; null if the experiment gets no such trials.</summary>
+    public CrashSampler? Crashes { get; }
+
+    /// <summary>The nodes of the scenario with which a node starts now.</summary>
+    public IEnumerable<SimulatedNode> Listed => _world.Nodes.Where(node => _world.Closing?.HasRemoved(node) != true);
 
     /// <summary>What the audits that have followed the run expect of an idle network.</summary>
     private IEnumerable<string> OwedAtRest => _world.Nodes.Where(node => node.IsUp).SelectMany(node => _warnings[node.Id].Backlog)

@@ -167,7 +167,7 @@ internal sealed class SimulatedWorld : IDisposable
         && _queries is null or { IsOver: true } && !Lagging.Any() && !Unfinished.Any();
 
     /// <summary>The transactions that clients hold, although a node could take them.</summary>
-    public long Sendable => Full is { TakesLoad: false } ? 0 : Load.CountSendable();
+    public long Sendable => Full is { Agreement.IsLoadDue: false } ? 0 : Load.CountSendable();
 
     /// <summary>What else a run must finish in order to recover, as clauses.</summary>
     public IEnumerable<string> Unfinished =>

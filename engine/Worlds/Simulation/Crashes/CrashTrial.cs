@@ -1,0 +1,185 @@
+using Aurigraph.Experiment.Faults;
+using Aurigraph.Simulation.Files;
+using Aurigraph.Simulation.Ledgers;
+using Aurigraph.Simulation.Recording;
+using Aurigraph.Simulation.Storage;
+using Aurigraph.Simulation.World;
+using Aurigraph.Storage;
+using Aurigraph.Storage.Folders;
+using Aurigraph.Units;
+
+namespace Aurigraph.Simulation.Crashes;
+
+/// <summary>Copies a node's disk as it is in this instant, lets something happen to the copy, and starts from it. Each start must find
+/// what was acknowledged, and what the start before it has found. It may lack or report only what the damage explains.</summary>
+/// <param name="stores">The stores of the node.</param>
+/// <param name="world">Has the plain model.</param>
+/// <param name="draws">Chooses what happens.</param>
+internal sealed class CrashTrial(StoresOnFiles stores, FullDetail world, SeededGenerator draws)
+{
+    private const string DamageIsDetected = "damage is detected";
+    private const double PowerCutChance = 0.6;
+    private const double InterruptionChance = 0.4;
+
+    private readonly MemoryDisk _disk = stores.ForkDisk();
+    private readonly List<string> _steps = [];
+    private Acknowledged _owed = stores.Owed;
+    private ArchiveAudit.Holdings _archived = stores.ArchiveAudit.Owed(stores.OpenArchive, stores.Owed.ArchiveEnd);
+    private CopyProcess? _process;
+    private StartedCopy? _started;
+
+    /// <summary>What has happened to the copy so far, in words.</summary>
+    public string Steps => string.Join(", ", _steps);
+
+    /// <inheritdoc cref="MemoryDisk.Work"/>
+    public long Work => _disk.Work;
+
+    /// <summary>How often the copy was started.</summary>
+    public int Starts { get; private set; }
+
+    private NodeId Node => stores.Settings.Node;
+
+    /// <summary>The process is killed, and the power fails sooner or later. Returns the violation, if any.</summary>
+    public string? Crash()
+    {
+        try
+        {
+            bool isCut = MayCutPower();
+            while (draws.NextDouble() < InterruptionChance)
+            {
+                InterruptStart();
+                isCut = MayCutPower();
+            }
+            string? violation = Start(Excuses.OfCrash);
+            // What a start finds after a power cut is durable already, so a further cut shows less.
+            if (violation is not null || (isCut && draws.NextInt64(4) > 0))
+                return violation;
+            _owed = draws.NextInt64(2) == 0 ? _started!.RaiseIncarnation() : _owed;
+            CutPower();
+            return Start(Excuses.None);
+        }
+        catch (Exception refusal) when (refusal is StorageException or IOException)
+        {
+            return $"{RecoveryJudge.Survival}: {Node} does not start, although its disk was not damaged: {refusal.Message}";
+        }
+    }
+
+    /// <summary>The node stops, and one thing in its folder is damaged. Its stores must be open. Returns the violation, if any.</summary>
+    public string? Damage()
+    {
+        try
+        {
+            _disk.Root.SyncAll();
+            bool stopsCleanly = draws.NextInt64(3) == 0;
+            if (stopsCleanly && (Start(Excuses.OfCrash) ?? StopCleanly()) is { } violation)
+                return violation;
+            Damage damage = new DrawnDamage(stores.DataIn(_disk.Root)!, stopsCleanly ? Everything() : Recorded(), draws).Inflict();
+            _steps.Add(damage.Words);
+            return StartAfter(damage);
+        }
+        catch (Exception refusal) when (refusal is StorageException or IOException)
+        {
+            return $"{RecoveryJudge.Survival}: {Node} does not start, for a reason that no damage explains: {refusal.Message}";
+        }
+    }
+
+    private static FolderParts Everything() => new((long.MaxValue, 0), HasState: true, HasProtocol: true, 0, HasSettings: true);
+
+    /// <summary>A running node records the parts of its folder only from time to time.</summary>
+    private FolderParts Recorded()
+    {
+        CopyProcess process = stores.NewProcessOn(_disk, draws);
+        using var folder = DataFolder.OpenStopped(process.At(stores.Folder.Text), process.Time);
+        return folder.Identity.Parts with { HasProtocol = folder.Identity.Parts.HasProtocol || stores.HasFoundProtocol };
+    }
+
+    private string? StartAfter(Damage damage)
+    {
+        long generation = _owed.Logs[0].Generation.Number;
+        _owed = damage.Spare(_owed);
+        try
+        {
+            return Start(damage.Excuses) ?? (damage.CostsGeneration && _owed.Logs[0].Generation.Number == generation
+                ? $"{DamageIsDetected}: {Node} starts without its log, but keeps its disk generation" : null);
+        }
+        catch (StorageException refusal) when (damage.Explains(refusal, stores.Folder.Text))
+        {
+            if (damage.Remedy is null)
+                return null;
+            _steps.Add("a refusal and its remedy");
+            damage.Remedy();
+            return Start(damage.Excuses);
+        }
+    }
+
+    private bool MayCutPower()
+    {
+        bool isCut = draws.NextDouble() < PowerCutChance;
+        if (isCut)
+            CutPower();
+        else
+            _steps.Add("a kill");
+        return isCut;
+    }
+
+    private void CutPower()
+    {
+        _steps.Add("a power cut");
+        _disk.CutPower(draws);
+    }
+
+    private void InterruptStart()
+    {
+        DiskRequests[] all = Enum.GetValues<DiskRequests>();
+        if (draws.NextInt64(2) == 0)
+            _disk.Errors.Add(all[draws.NextInt64(all.Length)]);
+        _steps.Add(_disk.Errors.Count == 0 ? "the beginning of a start" : "the beginning of a start on a failing disk");
+        CopyProcess process = NewProcess();
+        try
+        {
+            process.Faults.Interrupt(() => _ = new StartedCopy(stores, process));
+        }
+        catch (Exception failure) when (_disk.Errors.Count > 0 && failure.GetBaseException() is IOException)
+        {
+            // The failing disk has ended the start before the kill did.
+        }
+        _disk.Errors.Clear();
+    }
+
+    private string? Start(Excuses excuses)
+    {
+        _steps.Add("a start");
+        StartedCopy copy = _started = new StartedCopy(stores, NewProcess());
+        if (_owed.LackOf(copy.Found) is { } lack)
+            return $"{DurabilityAudit.Property}: {Node} starts, and {lack}";
+        if ((excuses.FaultOf(copy.Storage.RecoveryNotes, stores.HasWrongDates) ?? LostAges(copy, excuses)) is { } fault)
+            return $"{DamageIsDetected}: {Node} starts, and {fault}";
+        if ((copy.WrongContent(world.Ledger) ?? WrongArchive(copy, excuses)) is { } violation)
+            return violation;
+        _owed = copy.Found;
+        _archived = stores.ArchiveAudit.Owed(copy.Archive, copy.Found.ArchiveEnd);
+        return null;
+    }
+
+    private string? LostAges(StartedCopy copy, Excuses excuses) =>
+        copy.Archive is { HasUnknownAges: true } && !excuses.MayLackAges && stores.OpenArchive is { HasUnknownAges: false }
+            ? "does not know the ages of its archive" : null;
+
+    private string? WrongArchive(StartedCopy copy, Excuses excuses) =>
+        copy.Archive is null ? null : stores.ArchiveAudit.Compare(copy.Archive, copy.Found, _archived, excuses);
+
+    private string? StopCleanly()
+    {
+        _steps.Add("a clean stop");
+        _owed = _started!.RaiseIncarnation();
+        bool isClosed = _started.Storage.DisposeAsync().AsTask().IsCompletedSuccessfully && !_process!.HasOpenFiles;
+        _disk.Root.SyncAll();
+        return isClosed ? null : $"{LimitAudit.Property}: {Node} stops, and does not close all its files";
+    }
+
+    private CopyProcess NewProcess()
+    {
+        Starts++;
+        return _process = stores.NewProcessOn(_disk, draws);
+    }
+}

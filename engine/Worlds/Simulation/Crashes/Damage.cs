@@ -1,0 +1,29 @@
+using Aurigraph.Storage;
+using Aurigraph.Storage.Folders;
+
+namespace Aurigraph.Simulation.Crashes;
+
+/// <summary>What was done to one file or folder of a copy, and all that this may cost.</summary>
+/// <param name="Words">What was done, such as "the loss of `log`".</param>
+/// <param name="Excuses">What a start may report or lack.</param>
+internal sealed record Damage(string Words, Excuses Excuses)
+{
+    /// <summary>The path within the data folder that a refusal must name; null if the damage is no reason for one.</summary>
+    public string? Blamed { get; init; }
+
+    /// <summary>Takes away from what was acknowledged whatever the damage has destroyed.</summary>
+    public Func<Acknowledged, Acknowledged> Spare { get; init; } = owed => owed;
+
+    /// <summary>Whether the node must go on as a new member, if it starts.</summary>
+    public bool CostsGeneration { get; init; }
+
+    /// <summary>Does what a refusal tells the operator to do; null if that is to give up the folder.</summary>
+    public Action? Remedy { get; init; }
+
+    /// <summary>Whether the damage is a reason for a refusal. The node must name the place, so that an operator finds the remedy.</summary>
+    /// <param name="refusal">The refusal.</param>
+    /// <param name="dataFolder">The path of the data folder.</param>
+    public bool Explains(StorageException refusal, string dataFolder) => Blamed == "identity"
+        ? refusal is DataFolderException
+        : Blamed is not null && refusal.Location.Replace('\\', '/').StartsWith($"{dataFolder}/{Blamed}", StringComparison.Ordinal);
+}
