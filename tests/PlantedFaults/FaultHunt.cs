@@ -12,7 +12,7 @@ internal static class FaultHunt
     private static readonly Lazy<MutantCompiler> AllProjects =
         new(() => new MutantCompiler(
             "engine/Protocol/Consensus", "engine/Protocol/Node", "engine/Protocol/Ordering", "engine/Worlds/Simulation",
-            "engine/Worlds/Storage"));
+            "engine/Worlds/Storage", "engine/Foundation/Applications"));
 
     /// <summary>All mutants, in the order of the table.</summary>
     public static IReadOnlyList<Mutant> All { get; } =

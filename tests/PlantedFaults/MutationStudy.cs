@@ -11,12 +11,15 @@ public sealed class MutationStudy(ITestOutputHelper output)
     private static readonly int Sample = Setting("AURIGRAPH_MUTANT_SAMPLE", 1);
     private static readonly int Seeds = Setting("AURIGRAPH_MUTANT_SEEDS", 500);
 
+    private static readonly string[] Projects = Environment.GetEnvironmentVariable("AURIGRAPH_MUTANT_PROJECT") is { Length: > 0 } folder
+        ? [folder] : ["engine/Protocol/Node", "engine/Worlds/Storage"];
+
     public static string? Obstacle => Size > 0 ? null : "This takes five minutes. Set AURIGRAPH_MUTANTS=100 to try so many mutants.";
 
     [Requires(typeof(MutationStudy))]
     public void Seeds_that_pass_without_mutants_find_some_of_a_sample()
     {
-        var program = new SwitchedProgram("engine/Protocol/Node", "engine/Worlds/Storage");
+        var program = new SwitchedProgram(Projects);
         GeneratedMutant[] sample = [.. program.Mutants.OrderBy(mutant => mutant.RankIn(Sample)).Take(Size)];
         var search = new MutantSearch(program.Run, program.Mutants.Count);
 

@@ -85,12 +85,14 @@ public sealed class NodeStorage : IAsyncDisposable
     public RecordTotals CountRecords() => (State as DatabaseStateStore)?.CountRecords() ?? default;
 
     /// <summary>Returns the state that the node starts from.</summary>
-    /// <exception cref="CorruptStoreException">It is damaged, or older than the beginning of the log.</exception>
+    /// <exception cref="CorruptStoreException">It is damaged or older than the beginning of the log, or the log lacks the body of a later
+    /// entry.</exception>
     public LedgerState RecoverState()
     {
         LedgerState state = State.Recover() ?? LedgerState.Empty;
         if (State.IsDurable)
             MissingParts.RequireStateFor(StorageProvider.StateFolderOf(_folder.Path, _settings.Engine), state.Applied, _log.Begin);
+        _log.RequireBodiesAfter(state);
         return state;
     }
 

@@ -64,6 +64,27 @@ public sealed class PowerCutTests
         Assert.Equal(["a", "ad", "b", "bd", "c", "cd"], outcomes.Distinct().Order(StringComparer.Ordinal));
     }
 
+    [Fact]
+    public void A_fork_has_the_same_pending_sectors_and_its_power_cut_leaves_the_original_alone()
+    {
+        var file = new MemoryFile();
+        file.Write(Sectors(1), 0);
+        file.Sync();
+        file.Write(Sectors(2), 0);
+
+        IEnumerable<string> outcomes = Enumerable.Range(1, 200).Select(seed =>
+        {
+            MemoryFile fork = file.Fork();
+            fork.CutPower(new PowerCut(new SeededGenerator((ulong)seed)));
+            string found = SectorsOf(fork);
+            fork.Write(Sectors(3), 0);
+            return found;
+        });
+
+        Assert.Equal(["1 1", "1 2", "2 1", "2 2"], outcomes.Distinct().Order(StringComparer.Ordinal));
+        Assert.Equal("2 2", SectorsOf(file));
+    }
+
     private static byte[] Sectors(byte value) => [.. Enumerable.Repeat(value, 1_024)];
 
     private static string SectorsOf(MemoryFile file)

@@ -17,7 +17,7 @@ internal sealed class CrashSampler(FullDetail world, SeededGenerator draws)
 {
     // In the unit of MemoryDisk.Work. They keep the trials at about a quarter of the CPU time of a run.
     private const long FirstCredit = 1_000_000;
-    private const long CreditPerEvent = 1_000;
+    private const long CreditPerEvent = 1_400;
     private const long WorkPerStart = 100_000;
     private const long WorkPerAccount = 30;
 
@@ -75,7 +75,8 @@ internal sealed class CrashSampler(FullDetail world, SeededGenerator draws)
             violation = $"{DurabilityAudit.Property}: the stores of {stores.Settings.Node} throw {thrown.GetType().Name}: {thrown.Message}";
         }
         _spent += trial.Work + (trial.Starts * (WorkPerStart + (WorkPerAccount * world.Experiment.Workload.Accounts.Count)));
-        world.Recorder.On(new RarePathTaken(stores.Settings.Node, damages ? SimulatedRarePaths.CopyDamaged : SimulatedRarePaths.CopyCrashed));
+        string taken = damages ? SimulatedRarePaths.CopyDamaged : SimulatedRarePaths.CopyCrashed;
+        world.Recorder.On(new RarePathTaken(stores.Settings.Node, taken));
         if (violation is not null)
             world.Note($"{violation.TrimEnd('.')}. This is a copy of its disk from {world.Kernel.Now}, {moment}, after {trial.Steps}");
     }

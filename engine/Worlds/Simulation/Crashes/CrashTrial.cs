@@ -1,4 +1,5 @@
 using Aurigraph.Experiment.Faults;
+using Aurigraph.Ordering.Batches;
 using Aurigraph.Simulation.Files;
 using Aurigraph.Simulation.Ledgers;
 using Aurigraph.Simulation.Recording;
@@ -107,8 +108,8 @@ internal sealed class CrashTrial(StoresOnFiles stores, FullDetail world, SeededG
             if (damage.Remedy is null)
                 return null;
             _steps.Add("a refusal and its remedy");
-            damage.Remedy();
-            return Start(damage.Excuses);
+            damage.Remedy(refusal);
+            return StartAfter(damage);
         }
     }
 
@@ -150,23 +151,37 @@ internal sealed class CrashTrial(StoresOnFiles stores, FullDetail world, SeededG
     {
         _steps.Add("a start");
         StartedCopy copy = _started = new StartedCopy(stores, NewProcess());
+        if (excuses.MayLackOldBodies)
+            SpareBodiesUpTo(copy.Found.Checkpoint);
         if (_owed.LackOf(copy.Found) is { } lack)
             return $"{DurabilityAudit.Property}: {Node} starts, and {lack}";
         if ((excuses.FaultOf(copy.Storage.RecoveryNotes, stores.HasWrongDates) ?? LostAges(copy, excuses)) is { } fault)
             return $"{DamageIsDetected}: {Node} starts, and {fault}";
-        if ((copy.WrongContent(world.Ledger) ?? WrongArchive(copy, excuses)) is { } violation)
+        if ((copy.WrongContent(world.Ledger, draws) ?? WrongArchive(copy, excuses)) is { } violation)
             return violation;
         _owed = copy.Found;
         _archived = stores.ArchiveAudit.Owed(copy.Archive, copy.Found.ArchiveEnd);
         return null;
     }
 
+    private void SpareBodiesUpTo(LogIndex applied)
+    {
+        IEnumerable<EntryFacts> entries = world.Ledger.Entries.Take((int)applied.Value + 1);
+        BatchId[] executed = [.. entries.Where(entry => entry.Batch is not null).Select(entry => entry.Batch!.Id)];
+        _owed = _owed with { Logs = [.. _owed.Logs.Select(log => log.WithNamedBodiesExcept(executed))] };
+    }
+
     private string? LostAges(StartedCopy copy, Excuses excuses) =>
         copy.Archive is { HasUnknownAges: true } && !excuses.MayLackAges && stores.OpenArchive is { HasUnknownAges: false }
             ? "does not know the ages of its archive" : null;
 
-    private string? WrongArchive(StartedCopy copy, Excuses excuses) =>
-        copy.Archive is null ? null : stores.ArchiveAudit.Compare(copy.Archive, copy.Found, _archived, excuses);
+    private string? WrongArchive(StartedCopy copy, Excuses excuses)
+    {
+        if (copy.Archive is not { } archive)
+            return null;
+        return stores.ArchiveAudit.Compare(archive, copy.Found, _archived, excuses)
+            ?? (new ExcerptAudit(archive, draws).Run() is { } wrong ? $"{ArchiveAudit.Property}: {Node} starts, and {wrong}" : null);
+    }
 
     private string? StopCleanly()
     {

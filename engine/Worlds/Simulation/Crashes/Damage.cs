@@ -8,8 +8,8 @@ namespace Aurigraph.Simulation.Crashes;
 /// <param name="Excuses">What a start may report or lack.</param>
 internal sealed record Damage(string Words, Excuses Excuses)
 {
-    /// <summary>The path within the data folder that a refusal must name; null if the damage is no reason for one.</summary>
-    public string? Blamed { get; init; }
+    /// <summary>The paths within the data folder of which a refusal must name one; empty if the damage is no reason for one.</summary>
+    public IReadOnlyList<string> Blamed { get; init; } = [];
 
     /// <summary>Takes away from what was acknowledged whatever the damage has destroyed.</summary>
     public Func<Acknowledged, Acknowledged> Spare { get; init; } = owed => owed;
@@ -18,12 +18,12 @@ internal sealed record Damage(string Words, Excuses Excuses)
     public bool CostsGeneration { get; init; }
 
     /// <summary>Does what a refusal tells the operator to do; null if that is to give up the folder.</summary>
-    public Action? Remedy { get; init; }
+    public Action<StorageException>? Remedy { get; init; }
 
     /// <summary>Whether the damage is a reason for a refusal. The node must name the place, so that an operator finds the remedy.</summary>
     /// <param name="refusal">The refusal.</param>
     /// <param name="dataFolder">The path of the data folder.</param>
-    public bool Explains(StorageException refusal, string dataFolder) => Blamed == "identity"
+    public bool Explains(StorageException refusal, string dataFolder) => Blamed is ["identity"]
         ? refusal is DataFolderException
-        : Blamed is not null && refusal.Location.Replace('\\', '/').StartsWith($"{dataFolder}/{Blamed}", StringComparison.Ordinal);
+        : Blamed.Any(path => refusal.Location.Replace('\\', '/').StartsWith($"{dataFolder}/{path}", StringComparison.Ordinal));
 }

@@ -58,7 +58,7 @@ internal sealed class DrawnDamage(MemoryFolder data, FolderParts recorded, Seede
     private static Damage LossOfState(string name) =>
         new("the loss of the whole state store", Excuses.OfCrash with { Damaged = name, MustReport = true })
         {
-            Blamed = name,
+            Blamed = [name],
             Spare = owed => owed with { Checkpoint = LogIndex.Zero },
         };
 
@@ -67,7 +67,7 @@ internal sealed class DrawnDamage(MemoryFolder data, FolderParts recorded, Seede
         SegmentFile segment = NearAnEnd(segments);
         List<SegmentFile.Record> records = segment.Records();
         if (records.Count == 0 || draws.NextDouble() < HeaderChance)
-            return new Damage(Flip(segment.Content, 0, SegmentFile.HeaderBytes, $"{Log}/{segment.Name}"), Excuses.OfCrash) { Blamed = Log };
+            return new Damage(FlipHeader(segment, $"{Log}/"), Excuses.OfCrash) { Blamed = [Log] };
 
         SegmentFile.Record record = NearAnEnd(records);
         bool isEndKnown = (segment.Number, record.Offset).CompareTo(recorded.LogEnd) < 0
@@ -78,11 +78,14 @@ internal sealed class DrawnDamage(MemoryFolder data, FolderParts recorded, Seede
         if (harm == Harm.Lost && segments.Length == 1)
             return LossOfLog();
         if (isProven)
-            return new Damage(words, Excuses.OfCrash) { Blamed = Log };
+        {
+            bool isOldestLost = harm == Harm.Lost && segment == segments[0];
+            return new Damage(words, Excuses.OfCrash with { MayLackOldBodies = isOldestLost }) { Blamed = [Log] };
+        }
         // Damage in the last group of writes looks like an unfinished write.
         return new Damage(words, Excuses.OfCrash with { Damaged = segment.Name, MustReport = true })
         {
-            Blamed = Log,
+            Blamed = [Log],
             Spare = owed => owed with { Logs = [] },
         };
     }
@@ -91,13 +94,15 @@ internal sealed class DrawnDamage(MemoryFolder data, FolderParts recorded, Seede
     {
         List<SegmentFile.Record> records = segment.Records();
         string words = records.Count == 0 || draws.NextDouble() < HeaderChance
-            ? Flip(segment.Content, 0, SegmentFile.HeaderBytes, path + segment.Name)
+            ? FlipHeader(segment, path)
             : Do(OneOf(Enum.GetValues<Harm>()), path, folder, segment, NearAnEnd(records));
+        // Without a segment before it, one that is being created looks damaged.
+        IEnumerable<SegmentFile> blamed = SegmentFile.AllIn(folder).Where(left => left == segment || !left.HasHeader);
         return new Damage(words, Excuses.OfCrash with { MayLackAges = true, LostEntries = [.. records.Select(record => record.Index)] })
         {
-            Blamed = folder.Find(segment.Name) is null ? null : path + segment.Name,
+            Blamed = [.. blamed.Select(one => path + one.Name)],
             Spare = owed => owed with { ArchiveEnd = 0 },
-            Remedy = () => folder.Remove(segment.Name),
+            Remedy = refusal => folder.Remove(folder.Entries.Keys.First(name => refusal.Location.Contains(name, StringComparison.Ordinal))),
         };
     }
 
@@ -121,8 +126,8 @@ internal sealed class DrawnDamage(MemoryFolder data, FolderParts recorded, Seede
             ("settings", Harm.Lost) => damage with { Spare = owed => owed with { HasSettings = false } },
             ("protocol", Harm.Lost) when !recorded.HasProtocol => damage with { Spare = owed => owed with { Versions = [] } },
             ("start", Harm.Lost) => damage with { Excuses = damage.Excuses with { MayLackStart = true } },
-            ("identity" or "settings" or "protocol" or "start", _) => damage with { Blamed = path + name },
-            _ => damage with { Blamed = isState ? path[..^1] : null },
+            ("identity" or "settings" or "protocol" or "start", _) => damage with { Blamed = [path + name] },
+            _ => damage with { Blamed = isState ? [path[..^1]] : [] },
         };
     }
 
@@ -137,6 +142,8 @@ internal sealed class DrawnDamage(MemoryFolder data, FolderParts recorded, Seede
             _ => Lose(folder, segment.Name, path),
         };
     }
+
+    private string FlipHeader(SegmentFile segment, string path) => Flip(segment.Content, 0, SegmentFile.HeaderBytes, path + segment.Name);
 
     private string Flip(MemoryFile file, long from, long reach, string path)
     {

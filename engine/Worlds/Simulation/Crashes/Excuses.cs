@@ -20,6 +20,9 @@ internal sealed record Excuses
     /// <summary>Whether it must report that, because it goes on without something that it has acknowledged.</summary>
     public bool MustReport { get; init; }
 
+    /// <summary>Whether the log may have lost bodies that its node does not need in order to go on from its state.</summary>
+    public bool MayLackOldBodies { get; init; }
+
     /// <summary>Whether the archive may have lost the ages of its segments.</summary>
     public bool MayLackAges { get; init; }
 

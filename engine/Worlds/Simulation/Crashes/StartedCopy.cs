@@ -17,6 +17,7 @@ namespace Aurigraph.Simulation.Crashes;
 internal sealed class StartedCopy
 {
     private readonly StoresOnFiles _original;
+    private readonly StorePath _folder;
     private readonly LedgerState _state;
     private readonly AccountBook? _book;
 
@@ -27,15 +28,14 @@ internal sealed class StartedCopy
     /// <exception cref="IOException">A file call has failed.</exception>
     public StartedCopy(StoresOnFiles original, CopyProcess process)
     {
-        _original = original;
-        StorePath folder = process.At(original.Folder.Text);
-        Storage = StorageProvider.Open(folder, original.Settings, ExceptionDispatchInfo.Throw, process.Time);
+        (_original, _folder) = (original, process.At(original.Folder.Text));
+        Storage = Open(process);
         _state = Storage.RecoverState();
         StoredVersions versions = Storage.OpenAgreement(original.NewestVersion).Versions;
         Archive = original.Settings.KeepsArchive ? Storage.FeedArchive(_state) : null;
         if (HasAccounts && Storage.State.Balances is null)
             Storage.State.ReadAccounts(_book = new AccountBook(Accounts));
-        Found = Acknowledged.FoundIn(Storage, versions, folder.Child("settings").IsFile);
+        Found = Acknowledged.FoundIn(Storage, versions, _folder.Child("settings").IsFile);
     }
 
     /// <summary>The stores.</summary>
@@ -55,11 +55,9 @@ internal sealed class StartedCopy
 
     /// <summary>Reads all bodies, balances and records, and compares them with the plain model. Returns the violation, if any.</summary>
     /// <exception cref="StorageException">What it reads is damaged.</exception>
-    public string? WrongContent(LedgerAudit ledger)
+    public string? WrongContent(LedgerAudit ledger, SeededGenerator draws)
     {
-        string? wrong = !HasRightBodies() ? "its log gives a body that was never written"
-            : HasAccounts && !HasRightAccounts(ledger) ? $"its balances or records after entry {_state.Applied} differ from the plain model"
-            : null;
+        string? wrong = !HasRightBodies() ? "its log gives a body that was never written" : HasAccounts ? WrongState(ledger, draws) : null;
         if (wrong is not null)
             return $"{DurabilityAudit.Property}: {Node} starts, and {wrong}";
         return Storage.State.IsDurable ? ledger.WrongState(Node, _state) : null;
@@ -73,6 +71,20 @@ internal sealed class StartedCopy
         return Found with { Logs = [raised] };
     }
 
+    private NodeStorage Open(CopyProcess process)
+    {
+        try
+        {
+            return StorageProvider.Open(_folder, _original.Settings, ExceptionDispatchInfo.Throw, process.Time);
+        }
+        catch (StorageException refusal) when (refusal is not StoreFailedException)
+        {
+            if (process.HasOpenFiles)
+                throw new InvariantException(Node, $"its stores keep files open after this refusal: {refusal.Message}");
+            throw;
+        }
+    }
+
     private bool HasRightBodies()
     {
         BatchReference[] stored = [.. Found.Logs[0].Bodies.Values];
@@ -81,12 +93,16 @@ internal sealed class StartedCopy
         return read.Count == stored.Length && read.All(body => body.MatchesDigest);
     }
 
-    private bool HasRightAccounts(LedgerAudit ledger)
+    private string? WrongState(LedgerAudit ledger, SeededGenerator draws)
     {
-        if (ledger.Entries.ElementAtOrDefault((int)_state.Applied.Value) is not { } facts || Storage.CountRecords() != facts.Records)
-            return false;
+        if (ledger.Entries.ElementAtOrDefault((int)_state.Applied.Value) is not { } facts)
+            return $"its state is that of entry {_state.Applied}, which is not committed";
         ulong right = facts.Hash - facts.Records.Hash;
-        return _book is not null ? _book.Hash == right : Storage.State.Balances!.Hash == right && HashOfRows() == right;
+        bool hasRightBalances = _book is not null ? _book.Hash == right : Storage.State.Balances!.Hash == right && HashOfRows() == right;
+        if (!hasRightBalances || Storage.CountRecords() != facts.Records)
+            return $"its balances or records after entry {_state.Applied} differ from the plain model";
+        var audit = new StoredStateAudit(Storage.State, _original.Settings, draws);
+        return audit.Leftovers(_folder) ?? audit.WrongImage(right);
     }
 
     private ulong HashOfRows()

@@ -66,7 +66,10 @@ internal sealed class FolderAudit(StoresOnFiles stores, FullDetail world, Seeded
     private string? Compare(StateStoreSettings layout)
     {
         CopyProcess process = stores.NewProcessOn(_disk, draws);
-        (LedgerState state, ulong hash, AccountBook? book) = Open(process, layout);
+        (NodeStorage storage, LedgerState state, ulong hash, AccountBook? book) = Open(process, layout);
+        var audit = new StoredStateAudit(storage.State, stores.Settings with { State = layout }, draws);
+        if (audit.Leftovers(process.At(stores.Folder.Text)) is { } left)
+            return $"{LimitAudit.Property}: {Node} converts its balances, and {left}";
         LogIndex stored = stores.State.Recover()?.Applied ?? LogIndex.Zero;
         bool isRight = state.Applied == stored && hash == world.Ledger.Entries[(int)stored.Value].Hash;
         for (long account = 0; book is not null && isRight && account < _accounts.Count; account++)
@@ -76,17 +79,17 @@ internal sealed class FolderAudit(StoresOnFiles stores, FullDetail world, Seeded
                 + "plain model";
     }
 
-    /// <summary>Returns the stored state, the hash of its balances and records, and the balances unless they stay on disk.</summary>
-    private (LedgerState, ulong, AccountBook?) Open(CopyProcess process, StateStoreSettings layout)
+    /// <summary>Returns the stores, their state, the hash of its balances and records, and the balances unless they stay on disk.</summary>
+    private (NodeStorage, LedgerState, ulong, AccountBook?) Open(CopyProcess process, StateStoreSettings layout)
     {
         NodeStorageSettings settings = stores.Settings with { State = layout };
         NodeStorage storage = StorageProvider.Open(process.At(stores.Folder.Text), settings, ExceptionDispatchInfo.Throw, process.Time);
         LedgerState state = storage.RecoverState();
         ulong records = storage.CountRecords().Hash;
         if (storage.State.Balances is { } rows)
-            return (state, rows.Hash + records, null);
+            return (storage, state, rows.Hash + records, null);
         var book = new AccountBook(_accounts);
         storage.State.ReadAccounts(book);
-        return (state, book.Hash + records, book);
+        return (storage, state, book.Hash + records, book);
     }
 }

@@ -21,7 +21,7 @@ namespace Aurigraph.Simulation.Ledgers;
 internal sealed class SettingsAudit(StoresOnFiles stores, FullDetail world, SeededGenerator draws)
 {
     private const string SettingsFile = "settings";
-    private const int TrialsMax = 2;
+    private const int TrialsMax = 3;
 
     private NodeId Node => stores.Settings.Node;
 
@@ -39,10 +39,22 @@ internal sealed class SettingsAudit(StoresOnFiles stores, FullDetail world, Seed
     public string? Run()
     {
         bool isRecorded = stores.Data!.Entries.ContainsKey(SettingsFile) && draws.NextInt64(2) == 0;
-        Trial[] trials = [.. isRecorded ? Recorded() : [], .. Evident(), .. Own.Application.Length > 0 ? Upgrades() : []];
+        Trial[] trials = [.. isRecorded ? Recorded() : [], .. Evident(), OtherOwner(), .. Own.Application.Length > 0 ? Upgrades() : []];
         return trials.OrderBy(_ => draws.NextUInt64()).Take(TrialsMax).Select(trial => Judge(trial, isRecorded))
             .FirstOrDefault(violation => violation is not null);
     }
+
+    /// <summary>A change that the identity of the folder shows.</summary>
+    private Trial OtherOwner() => draws.NextInt64(3) switch
+    {
+        0 => new("another cluster", Own) { Error = FolderError.OtherCluster, Stores = stores.Settings with { Cluster = "other" } },
+        1 => new("another name", Own) { Error = FolderError.OtherNode, Stores = stores.Settings with { Node = NodeId.None } },
+        _ => new("another rule for nonces", Own)
+        {
+            Error = FolderError.OtherNonces,
+            Stores = stores.Settings with { OrdersNonces = !stores.Settings.OrdersNonces },
+        },
+    };
 
     /// <summary>The changes that the file of settings shows.</summary>
     private IEnumerable<Trial> Recorded()
@@ -65,7 +77,7 @@ internal sealed class SettingsAudit(StoresOnFiles stores, FullDetail world, Seed
         if (Stored > 0 && stores.Durable.BeginIndex.Value > 1 && Node.Role == NodeRole.Validator)
         {
             StateEngine other = stores.Settings.Engine == StateEngine.LevelDb ? StateEngine.RocksDb : StateEngine.LevelDb;
-            yield return new("another engine", Own) { Engine = other };
+            yield return new("another engine", Own) { Stores = stores.Settings with { Engine = other } };
         }
     }
 
@@ -94,7 +106,7 @@ internal sealed class SettingsAudit(StoresOnFiles stores, FullDetail world, Seed
 
     private string? Judge(Trial trial, bool isRecorded)
     {
-        NodeStorageSettings settings = stores.Settings with { Ledger = trial.Settings, Engine = trial.Engine ?? stores.Settings.Engine };
+        NodeStorageSettings settings = (trial.Stores ?? stores.Settings) with { Ledger = trial.Settings };
         string how = isRecorded ? trial.Change : $"{trial.Change} and without its file `{SettingsFile}`";
         try
         {
@@ -103,7 +115,7 @@ internal sealed class SettingsAudit(StoresOnFiles stores, FullDetail world, Seed
         }
         catch (StorageException refusal)
         {
-            bool isRight = !trial.IsAllowed && refusal is DataFolderException { Error: FolderError.OtherSettings };
+            bool isRight = !trial.IsAllowed && (refusal as DataFolderException)?.Error == trial.Error;
             return isRight ? null : $"{LedgerAudit.Property}: {Node} gives the wrong answer to a start with {how}: {refusal.Message}";
         }
     }
@@ -120,6 +132,8 @@ internal sealed class SettingsAudit(StoresOnFiles stores, FullDetail world, Seed
     /// <param name="IsAllowed">Whether the folder must open. Otherwise it must name the settings as the reason why it does not.</param>
     private sealed record Trial(string Change, LedgerSettings Settings, bool IsAllowed = false)
     {
-        public StateEngine? Engine { get; init; }
+        public NodeStorageSettings? Stores { get; init; }
+
+        public FolderError Error { get; init; } = FolderError.OtherSettings;
     }
 }

@@ -42,7 +42,8 @@ internal sealed class PlainAgreement(SimulatedWorld world)
     public int Due => Math.Max(Spoken ?? 0, world.Full!.Ledger.Version);
 
     /// <summary>The version that the load needs.</summary>
-    public int OfLoad => world.Experiment.Workload.Mix is null ? 0 : OlderReleases.VersionForCalls(world.Experiment.RecordLimits().HasRecords);
+    public int OfLoad =>
+        world.Experiment.Workload.Mix is null ? 0 : OlderReleases.VersionForCalls(world.Experiment.RecordLimits().HasRecords);
 
     /// <summary>Whether the network must take the kinds of the load.</summary>
     public bool IsLoadDue => OfLoad == 0 || Due >= OfLoad;

@@ -44,7 +44,8 @@ internal sealed class Closing(SimulatedWorld world) : IKernelEvent
         : world.Full is { Agreement.IsLoadDue: false } ? "a node stays down, so the network cannot agree on a version with calls"
         : null;
 
-    private IEnumerable<string> Unanswered => _open.Where(queue => queue.Count > 0).Select(queue => queue.Peek().Lack ?? "a client is busy");
+    private IEnumerable<string> Unanswered =>
+        _open.Where(queue => queue.Count > 0).Select(queue => queue.Peek().Lack ?? "a client is busy");
 
     private bool HasQuorum => world.Recorder.Members is var members && members.Counted.Count(v => world.Find(v).IsUp) >= members.Quorum;
 
@@ -61,7 +62,8 @@ internal sealed class Closing(SimulatedWorld world) : IKernelEvent
 
     /// <summary>Whether the calls of the load are refused, and a stopped node may be what keeps the network at its old version. Clients
     /// that send a refused call again, with the transfers behind it, never let such a network come to rest.</summary>
-    private bool AwaitsVersion => world.Full is { Agreement.IsLoadDue: false } && (world.Nodes.Any(CanBeStarted) || NextToWipe is not null);
+    private bool AwaitsVersion =>
+        world.Full is { Agreement.IsLoadDue: false } && (world.Nodes.Any(CanBeStarted) || NextToWipe is not null);
 
     /// <summary>Whether the validators wait for one that has left, as the operator reads in their status. Until the scenario no longer
     /// lists that validator, it keeps the network at its old version.</summary>

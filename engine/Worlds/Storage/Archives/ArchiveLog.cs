@@ -113,7 +113,17 @@ internal sealed partial class ArchiveLog : IDisposable
     {
         foreach (ArchiveSpan span in _extent.SpansOf(_number).Where(span => span.Segment < number))
             _extent.Replace(span, span.LastSegment < number ? null : From(span, number));
-        _log?.RemoveBefore(number);
+        if (_log is null)
+            return;
+        // The catalog fits only while its last segment exists. If a power loss undid an earlier removal and kept that one, the next start
+        // would find full segments of unknown age.
+        long described = _catalog.Segments.Last;
+        if (_settings.IsSynced && _log.FirstSegment < described && described < number)
+        {
+            _log.RemoveBefore(described);
+            _folder.SyncFolder();
+        }
+        _log.RemoveBefore(number);
     }
 
     /// <inheritdoc/>

@@ -1,4 +1,5 @@
 using Akka.Actor;
+using Aurigraph.Node.Ledger;
 using Aurigraph.Node.Membership;
 using Aurigraph.Node.Ports;
 using Aurigraph.Ordering.Batches;
@@ -150,6 +151,27 @@ internal sealed class DurableLogStore : ILogStore, IDisposable
     {
         lock (_gate)
             return _contents.Find(batch.Id) is not null;
+    }
+
+    /// <summary>Requires the bodies that a node needs to go on from a state. A body may be in an older segment than its entry, so the
+    /// entries alone do not show that the oldest segments are lost.</summary>
+    /// <exception cref="CorruptStoreException">A body is missing.</exception>
+    public void RequireBodiesAfter(LedgerState state)
+    {
+        if (_log.FirstSegment == 1)
+            return;
+        var lastBatches = state.Marks.ToDictionary(mark => mark.Origin, mark => new BatchId(mark.Origin, mark.Incarnation, mark.Sequence));
+        using Lock.Scope reading = _gate.EnterScope();
+        foreach (StoredEntry entry in _contents.Entries.Where(entry => entry.Index > state.Applied))
+        {
+            // The ledger skips a batch that is not newer than the last one of its origin, so a node may never have stored that body.
+            if (entry.Reference is not { Id: var id } || (lastBatches.TryGetValue(id.Origin, out BatchId last) && !id.IsAfter(last)))
+                continue;
+            if (_contents.Find(id) is null)
+                throw new CorruptStoreException(
+                    _folder, 0, $"the oldest segments of the log are missing, with the body of entry {entry.Index}");
+            lastBatches[id.Origin] = id;
+        }
     }
 
     /// <summary>Completes queued writes and closes the files.</summary>

@@ -1,0 +1,79 @@
+using Akka.Actor;
+using Aurigraph.Consensus.Log;
+using Aurigraph.Contracts.Tests.Storage;
+using Aurigraph.Experiment;
+using Aurigraph.Node.Events;
+using Aurigraph.Node.Ledger;
+using Aurigraph.Simulation.Files;
+using Aurigraph.Storage.Archives;
+using Aurigraph.Storage.Segments;
+using Aurigraph.Units;
+
+namespace Aurigraph.Storage.Tests.Crashes;
+
+/// <summary>What a start makes of a log or an archive whose oldest segments are gone, or have come back.</summary>
+public sealed class LostSegmentTests
+{
+    private static readonly NodeStorageSettings Settings = new()
+    {
+        Cluster = "net", Node = NodeId.Slim(1), SegmentSize = new ByteCount(4_096), Engine = StateEngine.Memory, KeepsArchive = true,
+    };
+
+    private readonly MemoryDisk _disk = new();
+
+    [Fact]
+    public void A_log_that_has_lost_the_segment_with_the_body_of_an_entry_is_refused()
+    {
+        Start(_disk).Log.AppendBody(GivenLog.Body(1), ActorRefs.Nobody, "body");
+        Append(GivenLog.Batch(1, 1, 1));
+
+        Segment.PathOf(NewProcess(_disk).At("/data/log"), 1).Delete();
+
+        CorruptStoreException refusal = Assert.Throws<CorruptStoreException>(() => Start(_disk).RecoverState());
+        Assert.Equal("the oldest segments of the log are missing, with the body of entry 1", refusal.What);
+    }
+
+    [Fact]
+    public void A_log_need_not_have_the_body_of_a_batch_that_the_ledger_skips()
+    {
+        Start(_disk);
+        Append(GivenLog.BatchWithBody(1, 1, 2), GivenLog.Batch(1, 2, 1));
+
+        Assert.Equal(LogIndex.Zero, Start(_disk).RecoverState().Applied);
+        Assert.False(Segment.PathOf(NewProcess(_disk).At("/data/log"), 1).IsFile);
+    }
+
+    [Fact]
+    public async Task An_archive_knows_its_ages_whichever_deletions_of_its_retention_a_power_cut_undoes()
+    {
+        ArchiveFeed feed = Start(_disk).FeedArchive(LedgerState.Empty);
+        for (int index = 1; index <= 20; index++)
+        {
+            feed.On(new Applied(Settings.Node, new LogIndex(index), null, false, (ulong)index));
+            feed.Store([GivenLog.BatchWithBody(1, index, index)], 1_000, ActorRefs.Nobody, "entry");
+        }
+        await feed.AgeAsync(() => TimeSpan.Zero);
+        await feed.AgeAsync(() => TimeSpan.FromDays(2));
+
+        await feed.ExpireAsync(TimeSpan.FromDays(1), long.MaxValue, _ => { });
+
+        Assert.InRange(feed.Expired, 15, 19);
+        Assert.All(Enumerable.Range(1, 50), seed =>
+        {
+            MemoryDisk copy = _disk.Fork();
+            copy.CutPower(new SeededGenerator((ulong)seed));
+            Assert.False(Start(copy).FeedArchive(LedgerState.Empty).HasUnknownAges);
+        });
+    }
+
+    private static CopyProcess NewProcess(MemoryDisk disk) => new(disk, new SeededGenerator(1), DateTimeOffset.UnixEpoch);
+
+    private static NodeStorage Start(MemoryDisk disk)
+    {
+        CopyProcess process = NewProcess(disk);
+        return StorageProvider.Open(process.At("/data"), Settings, failure => throw failure, process.Time);
+    }
+
+    private void Append(params LogEntry[] entries) =>
+        Start(_disk).Log.Append(GivenLog.Write(GivenLog.State(1), entries), ActorRefs.Nobody, "entries");
+}
