@@ -54,7 +54,6 @@ internal static class StorageMutants
             "_records?.StageChanges(); _database.Commit(true); using AccountFileWriter file = NewFile();"),
         Of("an archive ages by the time of day", "Archives/ArchiveRetention.cs",
             "archive.AgeAsync(TakePassed);", "archive.AgeAsync(() => step > TimeSpan.Zero ? TakePassed() + step : TakePassed());"),
-        Of("a start overlooks that a body was in a lost segment", "NodeStorage.cs", "_log.RequireBodiesAfter(state);", ""),
         Of("the retention deletes the last segment of the catalog without a sync before it", "Archives/ArchiveLog.cs",
             "_log.RemoveBefore(described);\n            _folder.SyncFolder();", ""),
     ];

@@ -1,53 +1,146 @@
 schema: aurigraph.sim/1
-name: seed-96
-seed: 96
+name: seed-24
+seed: 24
 warmup: 0s
-duration: 2000ms
-drain: 120000ms
+duration: 1600ms
+drain: 84000ms
 deployment:
   containers:
-    - { role: validator, count: 5, nodes: 1, cores: 4, memory: 512MB, storage: { writeBuffer: 32MB } }
-    - { role: business, count: 1, nodes: 1, cores: 0.5, memory: 1024MB, storage: { writeBuffers: 3 } }
-    - { role: slim, count: 7, nodes: 1, cores: 0.5, memory: 16000MB, storage: { cache: 64MB }, disk: { size: 218MB } }
-network: { nic: 1Gbps, messageBatching: { maxDelay: 2ms }, compression: { codec: snappy } }
-consensus: { electionTimeout: 300ms, heartbeatJitter: 5ms, preVote: false, heartbeat: 75ms }
-batching: { maxTransactions: 100000, maxDelay: 30ms, maxBytes: 100MB }
-mempool: { maxTransactions: 200000000, maxInFlight: 100, inFlightScope: leader }
-observers: { dissemination: tree, fanOut: 3 }
-storage: { nonces: any, cache: 64MB, writeBuffer: 16MB, retention: 30d }
+    - { role: validator, count: 3, nodes: 1, cores: 128, memory: 256MB, storage: { writeBuffers: 3 }, node: { threads: 2 } }
+    - { role: business, count: 2, nodes: 1, cores: 49, memory: 512MB, storage: { writeBuffers: 1 } }
+    - { role: slim, count: 2, nodes: 1, cores: 0.5, memory: 256MB }
+network: { nic: 10Gbps, local: { bandwidth: 1Gbps }, default: { latency: 1200us } }
+consensus:
+  electionTimeout: 120ms
+  heartbeatJitter: 5ms
+  checkQuorum: false
+  clockDrift: 0.2
+  heartbeat: 20ms
+  maxInflightAppends: 1
+  appendDelay: 1ms
+  retainedEntries: 10
+batching: { maxTransactions: 100, maxDelay: 50ms }
+crypto: { scheme: none }
+mempool: { maxInFlight: 5000000, inFlightScope: leader }
+storage:
+  state: memory
+  checkpointInterval: 200ms
+  nonces: any
+  engine: leveldb
+  cache: 1MB
+  writeBuffer: 256KB
+  writeAmplification: 30
+  retention: 30d
 workload:
-  accounts: { count: 1000 }
+  accounts: { count: 100, skew: { zipf: 2 } }
   stages:
-    - { rate: 400/s, for: rest }
-  transactionSize: 64B
-  submitTo: slim
-  client: { latency: 1ms }
-  arrival: { closed: { clients: 2, think: 1ms, timeout: 1000ms } }
-crypto: { verify: every-container }
-runtime: { startup: 200ms, start: cold }
-machine: { coreSpeed: 0.5 }
-simulation: { detail: full, segmentSize: 8KB, irregular: 0 }
-live: { protocolVersion: 3 }
+    - { rate: 100/s, for: rest }
+  transactionSize: 250B
+  submitTo: business
+runtime: { startup: 3ms }
+simulation:
+  detail: full
+  segmentSize: 2KB
+  irregular: 0.6
+  damagedBodies: 0.2
+  founding: false
+  constants:
+    - streamPartBytes=750
+    - archivePartBytes=5000
+    - smallBodyBytes=1
+    - rowCommitBytes=1009
+    - scanBufferBytes=1009
+    - cachedSegments=2
+    - unreferencedBodyMs=1000
+    - catchUpPatienceMs=100
+    - gapPatienceMs=500
+    - versionWaitMs=100
+    - streamWindowBytes=7000
+  closing: true
+live: { protocolVersion: 4 }
 safety: { liveness: on }
 faults:
-  - { at: 1359ms, leave: validator-2 }
-  - { at: 1400ms, clock: slim-1, ahead: 31d, for: 500ms }
-  - { at: 298ms, crash: slim-4, restartAfter: 10ms, upgrade: true }
-  - { at: 374ms, crash: validator-1, restartAfter: 10ms, upgrade: true }
-  - { at: 450ms, crash: slim-2, restartAfter: 10ms, upgrade: true }
-  - { at: 526ms, crash: slim-3, restartAfter: 1ms, upgrade: true }
-  - { at: 602ms, crash: slim-1, restartAfter: 30ms, upgrade: true }
-  - { at: 678ms, crash: business-1, restartAfter: 30ms, upgrade: true }
-  - { at: 754ms, crash: validator-2, restartAfter: 10ms, upgrade: true }
-  - { at: 830ms, crash: validator-3, restartAfter: 10ms, upgrade: true }
-  - { at: 906ms, crash: slim-6, restartAfter: 10ms, upgrade: true }
-  - { at: 982ms, crash: validator-5, restartAfter: 1ms, upgrade: true }
-  - { at: 1058ms, crash: slim-7, restartAfter: 1ms, upgrade: true }
-  - { at: 1134ms, crash: validator-4, restartAfter: 30ms, upgrade: true }
-  - { at: 1210ms, crash: slim-5, restartAfter: 30ms, upgrade: true }
-  - { at: 615ms, isolate: business-1, for: 4s }
-  - { at: 110ms, memory: slim-6, take: 3MB, for: 10ms }
-  - { at: 1418ms, partition: [[business-1, slim-5], [rest]], for: 112ms }
-  - { at: 1.6s, transfer: validator-1 }
-  - { at: 1842ms, link: { from: slim-3, to: slim-1 }, loss: 0.4, bandwidth: 2490Kbps, oneWay: true, for: 40ms }
-  - { at: 1863ms, link: { from: slim-2, to: validator-1 }, latency: 1.2ms, for: 83ms }
+  - { at: 243ms, crash: slim-1, restartAfter: 30ms, upgrade: true }
+  - { at: 300ms, crash: validator-1, restartAfter: 30ms, upgrade: true }
+  - { at: 357ms, crash: validator-3, restartAfter: 30ms, upgrade: true }
+  - { at: 414ms, crash: business-2, restartAfter: 10ms, upgrade: true }
+  - { at: 471ms, crash: validator-2, restartAfter: 1ms, upgrade: true }
+  - { at: 528ms, crash: slim-2, restartAfter: 30ms, upgrade: true }
+  - { at: 585ms, crash: business-1, restartAfter: 10ms, upgrade: true }
+  - { at: 466ms, diskError: validator-3, requests: syncs, for: 80ms }
+  - { at: 547ms, stall: validator-3, for: 80ms }
+  - { at: 626ms, crash: validator-3, restartAfter: 5ms, crashes: 1, disk: torn }
+  - { at: 633ms, diskError: validator-3, requests: syncs, for: 80ms }
+  - { at: 634ms, crash: validator-3, restartAfter: 1ms, disk: torn }
+  - { at: 813ms, stall: validator-3, for: 30ms }
+  - { at: 842ms, crash: validator-3, restartAfter: 1ms, crashes: 1, disk: restored }
+  - { at: 944ms, clock: validator-3, behind: 2s, for: 300ms }
+  - { at: 1044ms, stall: validator-3, for: 30ms }
+  - { at: 1073ms, crash: validator-3, restartAfter: 1ms, crashes: 1, disk: unsynced }
+  - { at: 881ms, crash: validator-3, restartAfter: 5ms, crashes: 1, disk: unsynced }
+  - { at: 916ms, diskError: validator-3, requests: syncs, for: 80ms }
+  - { at: 1026ms, stall: validator-3, for: 30ms }
+  - { at: 1055ms, crash: validator-3, restartAfter: 5ms, crashes: 1, disk: unsynced }
+  - { at: 1066ms, crash: validator-3, restartAfter: 5ms, crashes: 2, disk: unsynced }
+  - { at: 619ms, stall: validator-1, for: 30ms }
+  - { at: 648ms, crash: validator-1, restartAfter: 1ms, crashes: 1, disk: torn }
+  - { at: 619ms, stall: validator-2, for: 30ms }
+  - { at: 648ms, crash: validator-2, restartAfter: 1ms, crashes: 1, disk: torn }
+  - { at: 619ms, stall: validator-3, for: 30ms }
+  - { at: 648ms, crash: validator-3, restartAfter: 1ms, crashes: 1, disk: torn }
+  - { at: 619ms, stall: business-1, for: 30ms }
+  - { at: 648ms, crash: business-1, restartAfter: 1ms, crashes: 1, disk: torn }
+  - { at: 619ms, stall: slim-1, for: 30ms }
+  - { at: 648ms, crash: slim-1, restartAfter: 1ms, crashes: 1, disk: torn }
+  - { at: 619ms, stall: slim-2, for: 30ms }
+  - { at: 648ms, crash: slim-2, restartAfter: 1ms, crashes: 1, disk: torn }
+  - { at: 651ms, clock: validator-1, behind: 31d, for: 50ms }
+  - { at: 651ms, clock: validator-2, behind: 31d, for: 50ms }
+  - { at: 651ms, clock: validator-3, behind: 31d, for: 50ms }
+  - { at: 651ms, clock: business-1, behind: 31d, for: 50ms }
+  - { at: 651ms, clock: slim-1, behind: 31d, for: 50ms }
+  - { at: 651ms, clock: slim-2, behind: 31d, for: 50ms }
+  - { at: 656ms, stall: validator-1, for: 80ms }
+  - { at: 735ms, crash: validator-1, restartAfter: 30ms, crashes: 1, disk: torn }
+  - { at: 656ms, stall: validator-2, for: 80ms }
+  - { at: 735ms, crash: validator-2, restartAfter: 30ms, crashes: 1, disk: torn }
+  - { at: 656ms, stall: validator-3, for: 80ms }
+  - { at: 735ms, crash: validator-3, restartAfter: 30ms, crashes: 1, disk: torn }
+  - { at: 656ms, stall: business-1, for: 80ms }
+  - { at: 735ms, crash: business-1, restartAfter: 30ms, crashes: 1, disk: torn }
+  - { at: 656ms, stall: slim-1, for: 80ms }
+  - { at: 735ms, crash: slim-1, restartAfter: 30ms, crashes: 1, disk: torn }
+  - { at: 656ms, stall: slim-2, for: 80ms }
+  - { at: 735ms, crash: slim-2, restartAfter: 30ms, crashes: 1, disk: torn }
+  - { at: 866ms, clock: validator-1, behind: 31d, for: 300ms }
+  - { at: 866ms, clock: validator-2, behind: 31d, for: 300ms }
+  - { at: 866ms, clock: validator-3, behind: 31d, for: 300ms }
+  - { at: 866ms, clock: business-1, behind: 31d, for: 300ms }
+  - { at: 866ms, clock: slim-1, behind: 31d, for: 300ms }
+  - { at: 866ms, clock: slim-2, behind: 31d, for: 300ms }
+  - { at: 867ms, diskError: validator-1, requests: writes, for: 30ms }
+  - { at: 867ms, diskError: validator-2, requests: writes, for: 30ms }
+  - { at: 867ms, diskError: validator-3, requests: writes, for: 30ms }
+  - { at: 867ms, diskError: business-1, requests: writes, for: 30ms }
+  - { at: 867ms, diskError: slim-1, requests: writes, for: 30ms }
+  - { at: 867ms, diskError: slim-2, requests: writes, for: 30ms }
+  - { at: 927ms, stall: validator-1, for: 80ms }
+  - { at: 1006ms, crash: validator-1, restartAfter: 1ms, crashes: 2, disk: unsynced }
+  - { at: 927ms, stall: validator-2, for: 80ms }
+  - { at: 1006ms, crash: validator-2, restartAfter: 1ms, crashes: 2, disk: unsynced }
+  - { at: 927ms, stall: validator-3, for: 80ms }
+  - { at: 1006ms, crash: validator-3, restartAfter: 1ms, crashes: 2, disk: unsynced }
+  - { at: 927ms, stall: business-1, for: 80ms }
+  - { at: 1006ms, crash: business-1, restartAfter: 1ms, crashes: 2, disk: unsynced }
+  - { at: 927ms, stall: slim-1, for: 80ms }
+  - { at: 1006ms, crash: slim-1, restartAfter: 1ms, crashes: 2, disk: unsynced }
+  - { at: 927ms, stall: slim-2, for: 80ms }
+  - { at: 1006ms, crash: slim-2, restartAfter: 1ms, crashes: 2, disk: unsynced }
+  - { at: 153ms, pause: business-1, for: 12ms }
+  - { at: 206ms, reset: { from: slim-1, to: validator-3 } }
+  - { at: 482ms, clock: business-container-2, jump: 8ms, rate: 0.9847, ahead: 2283s, for: 24ms }
+  - { at: 589ms, isolate: slim-1, direction: inbound, for: 62ms }
+  - { at: 997ms, stall: business-2, for: 68ms }
+  - { at: 1.05s, isolate: slim-1, direction: both, for: 120ms }
+  - { at: 1115ms, isolate: business-2, direction: outbound, for: 75ms }
+  - { at: 1519ms, isolate: slim-2, direction: both, for: 1ms }

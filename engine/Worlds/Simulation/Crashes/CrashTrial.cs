@@ -48,7 +48,8 @@ internal sealed class CrashTrial(StoresOnFiles stores, FullDetail world, SeededG
             bool isCut = MayCutPower();
             while (draws.NextDouble() < InterruptionChance)
             {
-                InterruptStart();
+                if (InterruptStart() is { } wrongCause)
+                    return wrongCause;
                 isCut = MayCutPower();
             }
             string? violation = Start(Excuses.OfCrash);
@@ -129,7 +130,8 @@ internal sealed class CrashTrial(StoresOnFiles stores, FullDetail world, SeededG
         _disk.CutPower(draws);
     }
 
-    private void InterruptStart()
+    /// <summary>Returns the violation if a failing disk ends the start, and the operator is told of another cause.</summary>
+    private string? InterruptStart()
     {
         DiskRequests[] all = Enum.GetValues<DiskRequests>();
         if (draws.NextInt64(2) == 0)
@@ -142,9 +144,14 @@ internal sealed class CrashTrial(StoresOnFiles stores, FullDetail world, SeededG
         }
         catch (Exception failure) when (_disk.Errors.Count > 0 && failure.GetBaseException() is IOException)
         {
-            // The failing disk has ended the start before the kill did.
+            // A simulated write fails because the disk is full. The node itself words an exception that is not one of the stores.
+            bool isRight = failure is IOException
+                || (failure is StoreFailedException stated && stated.IsDiskFull == _disk.Errors.Contains(DiskRequests.Writes));
+            if (!isRight)
+                return $"{RecoveryJudge.Survival}: {Node} names the wrong cause when its disk fails: {failure.Message}";
         }
         _disk.Errors.Clear();
+        return null;
     }
 
     private string? Start(Excuses excuses)

@@ -1,3 +1,4 @@
+using Aurigraph.Experiment.Faults;
 using Aurigraph.Node.Archives;
 using Aurigraph.Node.Events;
 using Aurigraph.Node.Ports;
@@ -81,6 +82,19 @@ internal sealed class ArchiveAudit(NodeId node, FullDetail world) : INodeProbe
             return;
         _excused.UnionWith(Between(_applied, index));
         _applied = index;
+    }
+
+    /// <summary>The retention has had its first look since the node started.</summary>
+    /// <param name="archive">The archive.</param>
+    /// <param name="warnings">How often the retention has warned.</param>
+    public void OnFirstLook(ArchiveFeed archive, int warnings)
+    {
+        if (world.Experiment.Storage.Retention is null)
+            return;
+        if (archive.HasUnknownAges && warnings == 0)
+            world.Note($"{Property}: {node} does not warn that the ages of its segments are unknown");
+        if (!archive.HasUnknownAges && warnings > 0 && !world.Experiment.Faults.OfType<ClockFault>().Any())
+            world.Note($"{Property}: the retention of {node} warns without a cause");
     }
 
     /// <summary>The retention deletes entries.</summary>

@@ -266,15 +266,22 @@ internal sealed partial class StoresOnFiles : INodeStores
 
     private void StartRetention(ArchiveFeed feed)
     {
+        (int looks, int warnings) = (0, 0);
         var retention = new ArchiveRetention(feed, Experiment.Storage.Retention, () => long.MaxValue, _process.Time)
         {
             Deleting = IsForeign ? _ => { } : ArchiveAudit.OnDeleted,
+            Warn = _ => warnings++,
         };
         Task look = Task.CompletedTask;
         _ = _process.Time.CreateTimer(Look, null, retention.Interval, retention.Interval);
 
         // As on a live node, a look waits for the one before it.
-        void Look(object? state) => look = look.IsCompleted ? retention.LookAsync() : look;
+        void Look(object? state)
+        {
+            look = look.IsCompleted ? retention.LookAsync() : look;
+            if (++looks == 1)
+                ArchiveAudit.OnFirstLook(feed, warnings);
+        }
     }
 
     /// <summary>If the first sync of a copy fails and the node is killed before it has written the file again, nothing can save that copy

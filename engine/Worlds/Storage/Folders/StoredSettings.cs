@@ -44,6 +44,8 @@ public static class StoredSettings
         StorePath file = path.Child(FileName);
         if (!file.IsFile || file.ReadText(DataFolder.NoteBytesMax) != text)
             Durable.Replace(file, Encoding.UTF8.GetBytes(text));
+        else
+            path.SyncFolder(); // An earlier attempt may have failed between renaming the file and syncing its name.
     }
 
     /// <summary>Does what <see cref="Require"/> does, for a caller that has locked the folder and checked its owner.</summary>
