@@ -1,4 +1,5 @@
 using Akka.Dispatch;
+using Aurigraph.Node.Admission;
 using Aurigraph.Node.Batches;
 using Aurigraph.Node.Events;
 using Aurigraph.Node.Intake;
@@ -63,11 +64,15 @@ internal sealed class ClientDoor : INodeProbe, IClock
 
     /// <summary>Opens the door.</summary>
     /// <param name="gate">Limits the open transactions of the node. Its events must come to this door.</param>
+    /// <param name="room">The room in the node's mempool and memory.</param>
     /// <param name="transferBytes">The size of a plain transfer with its signature.</param>
     /// <param name="submit">Gives the node transactions that have their room.</param>
-    public void Open(AdmissionGate gate, int transferBytes, Action<TransactionGroup> submit)
+    public void Open(AdmissionGate gate, IAdmissionRoom room, int transferBytes, Action<TransactionGroup> submit)
     {
-        var entrance = new NodeEntrance(Node, gate, group => While(isDeciding: false, () => submit(group)), () => IsServing, this);
+        var entrance = new NodeEntrance(Node, gate, group => While(isDeciding: false, () => submit(group)), () => IsServing, this)
+        {
+            Room = room,
+        };
         var statuses = new StatusTable(StatusesMin, long.MaxValue, _kernel.TimeProvider);
         _singles = new SingleSubmissions(entrance, statuses, verifier: null, (at, work) => _kernel.PostAt(at, new LoopWork(this, work)));
         _batch = new ClientBatch(entrance, transferBytes);

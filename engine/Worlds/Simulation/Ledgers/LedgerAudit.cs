@@ -138,8 +138,9 @@ internal sealed class LedgerAudit(SimulatedWorld world, Action<string?> note, Ap
         for (int i = 0; i < executed.Results.Length; i++)
         {
             (TransferResult told, PlainResult? plain) = (executed.Results.Span[i], facts.Results?.ElementAtOrDefault(i));
-            if (plain is { Result: var right } known && told.Outcome == right.Outcome && told.Code == right.Code
-                && (told.Earlier == right.Earlier || (told.Earlier == EarlierTransfer.Unknown && MayHaveForgotten(executed.Node, known))))
+            if (plain is { Result: var right } known
+                && (told == right
+                    || (told.IsSkipped && told == new TransferResult(right.Outcome) && MayHaveForgotten(executed.Node, known))))
                 continue;
             return $"{Property}: {executed.Node} reports {told} for a transaction of entry {executed.Index}, " +
                 $"but the plain model has {plain?.Result}";

@@ -52,7 +52,7 @@ internal sealed class PlainLedger(AccountSettings accounts, ApplicationAudit cal
         var head = Head.Of(transaction);
         Head key = KeyOf(head);
         if (WhySkipped(head, key) is { } skipped)
-            return new TransferResult(skipped, Earlier(head, key));
+            return Skipped(skipped, head, key);
         if (accounts.HasNonces && Exists(head.Payer))
         {
             AccountVersion payer = Latest(head.Payer);
@@ -68,7 +68,7 @@ internal sealed class PlainLedger(AccountSettings accounts, ApplicationAudit cal
             ReadOnlySpan<byte> code = isCall ? ContractDeployment.CodeOf(transaction) : transaction.Slice(Head.Size, head.CodeLength);
             _contracts.Add(Convert.ToHexString(code));
         }
-        _executed[key] = new Executed(head, outcome, ++_executions, index);
+        _executed[key] = new Executed(head, result, ++_executions, index);
         return result;
     }
 
@@ -108,14 +108,21 @@ internal sealed class PlainLedger(AccountSettings accounts, ApplicationAudit cal
         return isKnown ? TransferOutcome.NonceUsed : null;
     }
 
-    private EarlierTransfer Earlier(Head head, Head key)
+    /// <summary>A copy learns the result of the first. The exception is an invalid plain transfer, which no endpoint takes.</summary>
+    private TransferResult Skipped(TransferOutcome why, Head head, Head key)
     {
-        if (!_executed.TryGetValue(key, out Executed earlier))
-            return EarlierTransfer.Unknown;
-        return earlier.Head != head ? EarlierTransfer.Other
-            : earlier.Outcome == TransferOutcome.Applied ? EarlierTransfer.Applied
-            : earlier.Outcome == TransferOutcome.Uncovered ? EarlierTransfer.Uncovered
-            : EarlierTransfer.Unknown;
+        if (!_executed.TryGetValue(key, out Executed first))
+            return new TransferResult(why);
+        if (first.Head != head)
+            return new TransferResult(why, EarlierTransfer.Other);
+        EarlierTransfer earlier = first.Result.Outcome switch
+        {
+            TransferOutcome.Applied => EarlierTransfer.Applied,
+            TransferOutcome.Uncovered => EarlierTransfer.Uncovered,
+            TransferOutcome.NoTransfer => EarlierTransfer.NoTransfer,
+            _ => head.Payee < 0 ? EarlierTransfer.Invalid : EarlierTransfer.Unknown,
+        };
+        return new TransferResult(why, earlier) { Code = first.Result.Code };
     }
 
     private TransferOutcome Pay(long index, Head head)
@@ -144,7 +151,7 @@ internal sealed class PlainLedger(AccountSettings accounts, ApplicationAudit cal
     }
 
     /// <summary>An executed transaction, with its place among all of them and the index of its entry.</summary>
-    private readonly record struct Executed(Head Head, TransferOutcome Outcome, long Number, long Index);
+    private readonly record struct Executed(Head Head, TransferResult Result, long Number, long Index);
 
     /// <summary>The first bytes of a transaction. A deployment has a negative payee, whose low three bytes are its code's length.</summary>
     private readonly record struct Head(long Payer, long Payee, long Amount, ulong Nonce)

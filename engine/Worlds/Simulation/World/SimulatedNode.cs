@@ -272,6 +272,11 @@ internal sealed class SimulatedNode : IOperationTarget
         };
         (NodeSettings settings, ports) = Stores.Complete(_settings, ports);
         _entry = new NodeEntry(settings, ports);
+        Door?.Open(_admission!, _entry, (int)_settings.Origin.TransactionBytes, group =>
+        {
+            _recorder.On(new Submitted(Id, group));
+            Enter(group);
+        });
         port.Bind(_network.Connect(Id, Lanes ?? _entry.Receiver, memory));
         Lanes?.Open(_entry);
         Stores.Serve(_entry);
@@ -401,11 +406,6 @@ internal sealed class SimulatedNode : IOperationTarget
         {
             MempoolCapacity = Mempool.CapacityOf(_settings.Origin),
         };
-        Door?.Open(_admission, (int)_settings.Origin.TransactionBytes, group =>
-        {
-            _recorder.On(new Submitted(Id, group));
-            Enter(group);
-        });
         return _admission;
     }
 
