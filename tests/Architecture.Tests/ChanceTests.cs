@@ -19,7 +19,7 @@ public sealed class ChanceTests
 
     [Fact]
     public void Patterns_of_tests_have_no_time_limit() =>
-        Assert.Empty(InTests(@"RegexOptions\.\w+, (TimeSpan\.From|[0-9])", "tests/Fuzzing.Tests/DrawnKeysTests.cs"));
+        Assert.Empty(InTests(@"RegexOptions\.\w+, (TimeSpan\.From|[0-9])"));
 
     [Fact]
     public void Random_numbers_of_tests_have_a_seed() =>

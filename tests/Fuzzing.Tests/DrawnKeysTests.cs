@@ -75,6 +75,6 @@ public sealed partial class DrawnKeysTests
     /// <summary>A path without the indexes of lists and the kinds of groups.</summary>
     private static string Plain(string path) => Marks().Replace(path, "");
 
-    [GeneratedRegex(@"\[[0-9]*\]|\([^)]*\)", RegexOptions.CultureInvariant, 1000)]
+    [GeneratedRegex(@"\[[0-9]*\]|\([^)]*\)", RegexOptions.CultureInvariant, Timeout.Infinite)]
     private static partial Regex Marks();
 }

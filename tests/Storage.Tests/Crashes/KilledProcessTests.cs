@@ -18,7 +18,7 @@ namespace Aurigraph.Storage.Tests.Crashes;
 public sealed class KilledProcessTests
 {
     private const int Window = 64;
-    private static readonly TimeSpan Deadline = TimeSpan.FromSeconds(60);
+    private static readonly TimeSpan Deadline = Stuck.After;
 
     [Fact]
     public async Task Acknowledged_writes_survive_a_kill_and_nothing_else_appears()

@@ -23,7 +23,7 @@ public sealed class FullDiskTests : IDisposable
         _aside.Dispose();
     }
 
-    private static readonly TimeSpan Deadline = TimeSpan.FromSeconds(30);
+    private static readonly TimeSpan Deadline = Stuck.After;
 
     [Requires(typeof(SmallDisk))]
     public void A_data_folder_that_does_not_fit_leaves_nothing()

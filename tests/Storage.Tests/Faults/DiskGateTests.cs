@@ -8,7 +8,7 @@ namespace Aurigraph.Storage.Tests.Faults;
 
 public sealed class DiskGateTests : IDisposable
 {
-    private static readonly TimeSpan Deadline = TimeSpan.FromSeconds(30);
+    private static readonly TimeSpan Deadline = Stuck.After;
 
     private readonly TemporaryFolder _folder = new();
     private readonly Completions _answers = new();
