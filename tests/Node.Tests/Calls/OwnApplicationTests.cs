@@ -68,13 +68,14 @@ public sealed class OwnApplicationTests
     public void A_call_that_finds_the_heap_full_is_named_only_if_it_has_taken_much_of_it(int allocated, bool isNamed)
     {
         CallWatch watch = NewWatch();
+        Exception thrown = new InsufficientMemoryException();
         void Allocate()
         {
             GC.KeepAlive(new byte[allocated]);
-            throw new InsufficientMemoryException();
+            throw thrown;
         }
 
-        Exception thrown = Assert.Throws<InsufficientMemoryException>(() => Run(new Adding(1) { Then = Allocate }, watch));
+        Assert.Same(thrown, Record.Exception(() => Run(new Adding(1) { Then = Allocate }, watch)));
 
         Assert.Equal(isNamed, watch.Explain(thrown, isHeapFull: true) is not null);
     }
