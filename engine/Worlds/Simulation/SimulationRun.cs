@@ -173,7 +173,8 @@ public static class SimulationRun
         return true;
     }
 
-    /// <summary>Runs until the world has settled, but at most for the time of a drain.</summary>
+    /// <summary>Runs until the world has settled, but at most for the time of a drain. The last transactions are a load that grows with
+    /// the number of nodes, and for which no drain was chosen. So that time begins again with each of their outcomes.</summary>
     private static bool Settle(SimulatedWorld world, CancellationToken cancellation)
     {
         VirtualTime limit = world.Kernel.Now + world.Experiment.Drain;
@@ -182,8 +183,11 @@ public static class SimulationRun
             return false;
         while (!IsSettled(world) && world.Kernel.Now < limit)
         {
+            int? answered = world.Closing?.Answered;
             if (!Advance(world, VirtualTime.Min(world.Kernel.Now + Step, limit), cancellation))
                 return false;
+            if (world.Closing?.Answered > answered)
+                limit = world.Kernel.Now + world.Experiment.Drain;
         }
         return true;
     }

@@ -80,6 +80,27 @@ public sealed class ClosingTests
     }
 
     [Fact]
+    public void The_last_transactions_of_many_nodes_may_take_longer_than_one_drain()
+    {
+        CheckedRun run = SimulationRun.Examine(Given.Experiment(Quick + Full + """
+            warmup: 0s
+            duration: 2s
+            drain: 3s
+            deployment:
+              containers:
+                - { role: validator, count: 3, cores: 2, memory: 1GB }
+                - { role: business, count: 12, cores: 2, memory: 1GB }
+            costs: { applyPerTransaction: 300ms }
+            workload: { accounts: { count: 100 }, stages: [ { rate: 1/s, for: rest } ] }
+            safety: { liveness: on }
+            faults: [ { at: 500ms, pause: validator-3, for: 10ms } ]
+            """), null, CancellationToken.None);
+
+        Assert.Empty(run.Violations);
+        Assert.True(run.Length > Duration.FromSeconds(8), $"The run took only {run.Length}.");
+    }
+
+    [Fact]
     public void A_run_that_executes_no_transaction_fails()
     {
         RunResult result = Given.Unjudged(Load + Nodes(3) + Slow + """

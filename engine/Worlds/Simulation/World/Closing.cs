@@ -31,6 +31,9 @@ internal sealed class Closing(SimulatedWorld world) : IKernelEvent
     /// <summary>Whether the last transactions were sent.</summary>
     public bool HasSent { get; private set; }
 
+    /// <summary>How many of the last transactions have their outcomes.</summary>
+    public int Answered { get; private set; }
+
     /// <summary>What must happen before the next step, as clauses.</summary>
     public IEnumerable<string> Backlog => LacksLeader ? Unanswered.Prepend("a quorum of validators runs, but elects nobody") : Unanswered;
 
@@ -107,6 +110,7 @@ internal sealed class Closing(SimulatedWorld world) : IKernelEvent
                 if (next.Lack is not null)
                     break;
                 queue.Dequeue();
+                Answered++;
             }
         }
         if (Unanswered.Any())
