@@ -8,7 +8,7 @@ internal static class CallMutants
         Of("two transactions change an account at the same time", "Order(use.Writer, number);", ""),
         Of("a transaction reads an account before an earlier one has changed it", "Order(read.Writer, number);", ""),
         new("a network never allows calls", "engine/Protocol/Node",
-            new Edit("Agreement/NetworkAgreement.cs", "_stored.State >= _versionForCalls", "_stored.State < 0 * _versionForCalls")),
+            new Edit("Agreement/NetworkAgreement.cs", "Uses(_versionForCalls)", "Uses(100 * _versionForCalls)")),
         new("an earlier version of an application ends one entry too soon", "engine/Foundation/Applications",
             new Edit("Schedules/ExecutionSchedule.cs", "entry <= EarlierVersions[i].LastEntry", "entry < EarlierVersions[i].LastEntry")),
         new("a skipped call is executed", "engine/Foundation/Applications",

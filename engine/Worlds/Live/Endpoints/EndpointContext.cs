@@ -16,6 +16,7 @@ internal sealed class EndpointContext : IDisposable
 
     private readonly ITimer _sampling;
     private readonly CancellationTokenSource _closing = new();
+    private readonly Lazy<RecordReader> _records;
     private long _failures;
 
     public EndpointContext(INodeView view, EndpointSettings settings)
@@ -26,7 +27,7 @@ internal sealed class EndpointContext : IDisposable
         Peers = new PeerSurvey(this);
         Traces = new SubmissionTraces(view.Id);
         Gate = new ConnectionGate(settings, view.Connections, DescriptorReserve.OfProcess, Refusals);
-        Records = new RecordReader(this);
+        _records = new Lazy<RecordReader>(() => new RecordReader(this));
         Intake = new TransactionIntake(this);
         Closing = _closing.Token;
         _sampling = settings.Clock.CreateTimer(_ => OnTick(), null, TimeSpan.Zero, SampleInterval);
@@ -49,7 +50,7 @@ internal sealed class EndpointContext : IDisposable
     public ConnectionGate Gate { get; }
 
     /// <summary>Reads records for all ports.</summary>
-    public RecordReader Records { get; }
+    public RecordReader Records => _records.Value;
 
     /// <summary>Submits transactions and finds their status.</summary>
     public TransactionIntake Intake { get; }
@@ -95,7 +96,8 @@ internal sealed class EndpointContext : IDisposable
         _closing.Dispose();
         _sampling.Dispose();
         Peers.Dispose();
-        Records.Dispose();
+        if (_records.IsValueCreated)
+            Records.Dispose();
         Traces.Dispose();
     }
 
