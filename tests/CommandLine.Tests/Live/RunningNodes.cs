@@ -194,5 +194,5 @@ internal sealed class RunningNodes : IAsyncDisposable
     }
 
     private Uri At(NodeId node, string path) =>
-        new UriBuilder(Uri.UriSchemeHttp, Addresses.Http(node).Host, Addresses.Http(node).Port, path).Uri;
+        new(new UriBuilder(Uri.UriSchemeHttp, Addresses.Http(node).Host, Addresses.Http(node).Port).Uri, path);
 }

@@ -105,7 +105,7 @@ internal sealed class EndpointContext : IDisposable
     {
         try
         {
-            Gate.CloseSilent();
+            Gate.OnSecond();
             Rates.Sample(View.Read().TransactionsApplied, ProcessReading.Now().CpuSeconds);
         }
         catch (Exception e)

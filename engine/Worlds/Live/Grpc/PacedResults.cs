@@ -15,8 +15,6 @@ internal sealed class PacedResults<T>(IServerStreamWriter<T> results, GatedConne
     : IServerStreamWriter<T>
     where T : IMessage
 {
-    private readonly ReplyPace _pace = new(connection);
-
     /// <inheritdoc/>
     public WriteOptions? WriteOptions
     {
@@ -29,6 +27,6 @@ internal sealed class PacedResults<T>(IServerStreamWriter<T> results, GatedConne
     {
         if (memory.IsOverdrawn)
             connection.Gate.CloseSlowReaders(connection);
-        return _pace.FollowAsync(results.WriteAsync(message), message.CalculateSize());
+        return connection.FollowAsync(results.WriteAsync(message), message.CalculateSize());
     }
 }

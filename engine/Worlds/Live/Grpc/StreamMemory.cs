@@ -51,16 +51,21 @@ internal sealed class StreamMemory : IAsyncDisposable
         // A stream whose next request is already here keeps its memory, so that no other stream takes it meanwhile. A request that is
         // still arriving counts only for its connection, so that merely announcing one takes nothing from other streams.
         bool hasRead = _body.TryRead(out ReadResult read);
+        long examined = 0;
         while (!hasRead || !IsWhole(read))
         {
             if (hasRead)
+            {
+                examined = read.Buffer.Length;
                 _body.AdvanceTo(read.Buffer.Start, read.Buffer.End);
+            }
             TryCharge(parsed: 0, buffered: 0);
             (read, hasRead) = (await _body.ReadAsync(cancellation).ConfigureAwait(false), true);
         }
         long message = Math.Min(AnnouncedBytes(read.Buffer), read.Buffer.Length);
         long buffered = read.Buffer.Length;
-        _body.AdvanceTo(read.Buffer.Start);
+        // The server has given the client new credit for the examined bytes, and must not take that back.
+        _body.AdvanceTo(read.Buffer.Start, read.Buffer.GetPosition(examined));
         // Parsing copies the message. The due times and places of its transactions take less than half as much again.
         long parsed = message + (message / 2);
         bool fits = TryCharge(parsed, buffered);

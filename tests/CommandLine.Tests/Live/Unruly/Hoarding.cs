@@ -16,6 +16,8 @@ internal static class Hoarding
         ["unread replies"] = (60_000, node => node.SendAsync(string.Concat(Enumerable.Repeat(RawConnection.Get("/api/v11/transactions.proto"), 400)))),
         ["unfinished calls"] = (1_500_000, node => node.CallAsync("GetAccounts", UnfinishedMessage, isComplete: false, calls: 25)),
         ["calls with long headers"] = (1_500_000, node => node.CallAsync("GetStatus", [0], isComplete: false, calls: 50, paddingBytes: 15_000)),
+        ["unread short replies"] = (400_000, node => node.CallAsync(
+            "GetAccounts", RawConnection.Framed(new AccountsRequest { Addresses = { 7 } }), isComplete: true, calls: 100, window: 0)),
         ["unread records"] = (1_000_000, node => node.CallAsync(
             "GetRecord", RawConnection.Framed(new RecordRequest { Key = "hoarded" }), isComplete: true, calls: 60)),
     };

@@ -107,6 +107,20 @@ public sealed class RecordReplyTests
     }
 
     [Fact]
+    public async Task A_client_does_not_wait_for_one_that_has_stalled_on_the_same_value()
+    {
+        await using ServedRecords node = await StartAsync(memory: 8_000_000, new EndpointSettings { Clock = new ManualClock() });
+        (node.Records["shared"], node.Records["other"]) = (new byte[LargestBytes], new byte[LargestBytes]);
+        using HttpResponseMessage first = await node.Http.GetAsync(PathOf("shared"), HttpCompletionOption.ResponseHeadersRead);
+        await StallAsync(node, "shared", isGrpc: true);
+        await first.Content.CopyToAsync(Stream.Null);
+
+        using HttpResponseMessage next = await node.Http.GetAsync(PathOf("other"));
+
+        Assert.Equal(HttpStatusCode.OK, next.StatusCode);
+    }
+
+    [Fact]
     public async Task A_reader_gets_the_new_value_while_a_stalled_one_holds_the_old()
     {
         await using ServedRecords node = await StartAsync(Memory);

@@ -76,12 +76,13 @@ internal sealed class ServedRecords : IAsyncDisposable
     }
 
     /// <summary>Opens a connection of HTTP/2 that takes one window of each reply, and makes the same call several times.</summary>
-    public async Task<RawConnection> CallAsync(string method, byte[] body, bool isComplete, int calls = 1, int paddingBytes = 0)
+    public async Task<RawConnection> CallAsync(
+        string method, byte[] body, bool isComplete, int calls = 1, int paddingBytes = 0, int window = 65_535)
     {
         RawConnection connection = await OpenAsync(_endpoints.GrpcPort!.Value);
         await UnlessClosedAsync(async () =>
         {
-            await connection.BeginGrpcAsync(window: 65_535);
+            await connection.BeginGrpcAsync(window);
             for (int call = 0; call < calls; call++)
                 await connection.CallAsync(method, body, isComplete, paddingBytes);
         });

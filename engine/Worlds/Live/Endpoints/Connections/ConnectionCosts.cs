@@ -1,5 +1,4 @@
 using Aurigraph.Experiment;
-using Microsoft.AspNetCore.Http;
 
 namespace Aurigraph.Live.Endpoints.Connections;
 
@@ -12,14 +11,14 @@ internal sealed record ConnectionCosts(bool IsGrpc, EndpointSettings Settings)
     /// <summary>The objects of a request with small headers. The server keeps them for the next request.</summary>
     public const int RequestBytes = 8_000;
 
+    /// <summary>The objects of a request's handler while it waits.</summary>
+    public const int HandlerBytes = 4_000;
+
     /// <summary>The state and the buffers of TLS, most of which are outside the managed heap.</summary>
     public const int TlsBytes = 48_000;
 
     private const int Http1Bytes = 12_000;
     private const int Http2Bytes = 48_000;
-
-    /// <summary>The objects of a request's handler while it waits.</summary>
-    private const int HandlerBytes = 4_000;
 
     /// <summary>The objects of a connection without requests.</summary>
     public int ConnectionBytes => IsGrpc ? Http2Bytes : Http1Bytes;
@@ -29,12 +28,4 @@ internal sealed record ConnectionCosts(bool IsGrpc, EndpointSettings Settings)
 
     /// <summary>The text of the largest headers.</summary>
     public long HeaderBytesMax => (long)sizeof(char) * Settings.HeaderBytesMax;
-
-    /// <summary>What a request holds until its handler ends, with the transaction that is made of its body.</summary>
-    public long OfRequest(HttpRequest request)
-    {
-        if (IsGrpc || !HttpMethods.IsPost(request.Method))
-            return HandlerBytes;
-        return HandlerBytes + Math.Min(request.ContentLength ?? long.MaxValue, Settings.BodyBytesMax);
-    }
 }

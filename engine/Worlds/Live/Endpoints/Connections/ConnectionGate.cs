@@ -18,8 +18,8 @@ internal sealed class ConnectionGate(
     /// <summary>A search for slow readers visits all connections, and many requests may ask for one at once.</summary>
     private static readonly TimeSpan SearchPause = TimeSpan.FromMilliseconds(20);
 
-    /// <summary>The server closes an idle connection itself, and more gently. It may need this much longer than the time limit.</summary>
-    private static readonly TimeSpan ServerDelay = TimeSpan.FromSeconds(3);
+    /// <summary>How long a silent connection has to end in good order before it is reset.</summary>
+    private static readonly TimeSpan Notice = TimeSpan.FromSeconds(3);
 
     private readonly Lock _gate = new();
     private readonly HashSet<GatedConnection> _open = [];
@@ -85,13 +85,25 @@ internal sealed class ConnectionGate(
         }
     }
 
-    /// <summary>Closes the connections whose clients have been silent beyond the time limit. The server misses those that read the socket
-    /// but never let a reply of gRPC go on.</summary>
-    public void CloseSilent()
+    /// <summary>Call it once a second. It ends the connections whose clients have been silent beyond the time limit. The server misses
+    /// those that read the socket but never let a reply of gRPC go on.</summary>
+    public void OnSecond()
     {
+        GatedConnection[] open;
         lock (_gate)
-            CloseAll(connection => connection.WaitsForClient && connection.Silence >= settings.KeepAliveTimeout + ServerDelay);
+        {
+            CloseAll(connection => IsSilentFor(connection, settings.KeepAliveTimeout + Notice));
+            open = [.. _open];
+        }
+        foreach (GatedConnection connection in open)
+        {
+            connection.NoteSecond();
+            if (IsSilentFor(connection, settings.KeepAliveTimeout))
+                connection.RequestClose();
+        }
     }
+
+    private static bool IsSilentFor(GatedConnection connection, TimeSpan time) => connection.WaitsForClient && connection.Silence >= time;
 
     private void CloseAll(Func<GatedConnection, bool> isStalled)
     {

@@ -20,6 +20,7 @@ internal sealed class GatedConnection(ConnectionContext connection, ConnectionGa
     private const long Ended = long.MinValue / 2;
 
     private readonly RequestHeads _heads = new(costs);
+    private readonly ReplyPace _pace = new(gate.Clock);
     private long _bytes;
     private long _activeAt = gate.Clock.GetTimestamp();
 
@@ -46,14 +47,11 @@ internal sealed class GatedConnection(ConnectionContext connection, ConnectionGa
     /// <summary>Whether the node is deciding about a transaction of this connection, so that it must stay open for the answer.</summary>
     public bool IsHeld => Volatile.Read(ref _holds) > 0;
 
-    /// <summary>Its replies that wait for the client.</summary>
-    public ReplyPace.Waiting Replies { get; } = new();
-
-    /// <summary>Whether its client has fallen behind with a reply.</summary>
-    public bool ReadsSlowly => Replies.IsAnyBehind();
+    /// <summary>Whether its client has fallen behind with its replies.</summary>
+    public bool ReadsSlowly => _pace.IsBehind;
 
     /// <summary>Whether it is the client's turn: the node works on no request of it, or waits to send a reply.</summary>
-    public bool WaitsForClient => !_heads.HasOpenRequest || !Replies.IsEmpty;
+    public bool WaitsForClient => !_heads.HasOpenRequest || _pace.IsWaiting;
 
     /// <summary>Its gRPC calls in progress.</summary>
     public FairShare.Part Calls { get; } = gate.Calls.NewPart();
@@ -72,10 +70,9 @@ internal sealed class GatedConnection(ConnectionContext connection, ConnectionGa
         GatedConnection connection = Of(http);
         connection.NoteActivity();
         connection.Add(connection._heads.Begin(http));
-        long bytes = connection.Costs.OfRequest(http.Request);
         try
         {
-            using (connection.Charge(bytes))
+            using (connection.Charge(ConnectionCosts.HandlerBytes))
                 await next(http).ConfigureAwait(false);
         }
         finally
@@ -85,13 +82,11 @@ internal sealed class GatedConnection(ConnectionContext connection, ConnectionGa
         }
     };
 
-    private ConnectionCosts Costs => costs;
-
     /// <summary>Opens the account. From now on, the buffers that the server takes for this connection are counted here.</summary>
     public void Begin()
     {
         MemoryPool<byte> ofPort = connection.Features.GetRequiredFeature<IMemoryPoolFeature>().MemoryPool;
-        connection.Features.Set<IMemoryPoolFeature>(((CountedBuffers)ofPort).CountedBy(Add));
+        connection.Features.Set<IMemoryPoolFeature>(((CountedBuffers)ofPort).CountedBy(AddBuffer));
         connection.Features.Set(this);
         Add(costs.ConnectionBytes);
     }
@@ -116,6 +111,16 @@ internal sealed class GatedConnection(ConnectionContext connection, ConnectionGa
     /// <summary>The server has read bytes from the client.</summary>
     public void NoteInput() => Add(_heads.OnInput());
 
+    /// <summary>A second has passed, in which the server may have dropped objects of earlier requests.</summary>
+    public void NoteSecond() => Add(_heads.OnSecond());
+
+    /// <inheritdoc cref="ReplyPace.FollowAsync"/>
+    public async Task FollowAsync(Task write, long bytes)
+    {
+        await _pace.FollowAsync(write, bytes).ConfigureAwait(false);
+        NoteActivity();
+    }
+
     /// <summary>Makes this the latest active connection.</summary>
     public void NoteActivity() => Interlocked.Exchange(ref _activeAt, gate.Clock.GetTimestamp());
 
@@ -125,6 +130,9 @@ internal sealed class GatedConnection(ConnectionContext connection, ConnectionGa
     /// <summary>Ends one <see cref="Hold"/>.</summary>
     public void Release() => Interlocked.Decrement(ref _holds);
 
+    /// <summary>Tells the client to send no further requests, and has the connection end once the open ones are answered.</summary>
+    public void RequestClose() => connection.Features.Get<IConnectionLifetimeNotificationFeature>()?.RequestClose();
+
     /// <summary>Resets the connection. Nothing more arrives, and the system drops what it has not sent. The caller may hold locks of the
     /// server, so the server is told on another thread.</summary>
     public void Close()
@@ -133,6 +141,12 @@ internal sealed class GatedConnection(ConnectionContext connection, ConnectionGa
         Socket? socket = connection.Features.Get<IConnectionSocketFeature>()?.Socket;
         socket?.Close(timeout: 0);
         ThreadPool.UnsafeQueueUserWorkItem(static closed => closed.Abort(), connection, preferLocal: false);
+    }
+
+    private void AddBuffer(long bytes)
+    {
+        _heads.CountBuffers(Math.Sign(bytes));
+        Add(bytes);
     }
 
     /// <summary>Bytes on the account of a connection.</summary>

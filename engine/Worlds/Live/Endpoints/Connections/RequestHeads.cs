@@ -16,16 +16,45 @@ internal sealed class RequestHeads(ConnectionCosts costs)
     /// <summary>The server keeps a target as it came, and also its path and its query.</summary>
     private const int TargetCopies = 3;
 
+    /// <summary>The server drops the objects of a call of gRPC that it has not used again for five seconds.</summary>
+    private const int KeptSeconds = 7;
+
     private readonly Lock _gate = new();
     private int _open;
-    private int _openMax;
+    private long _begun;
+    private int _buffers;
+
+    // The requests whose objects the server may have, and the seconds since it has last needed that many.
+    private int _kept;
+    private int _seconds;
+
     private long _largeHeaderBytes;
     private bool _mayBeInHeaders;
 
     /// <summary>Whether the handler of a request runs.</summary>
     public bool HasOpenRequest => Volatile.Read(ref _open) > 0;
 
-    private long Bytes => (_openMax * ConnectionCosts.RequestBytes) + _largeHeaderBytes + (_mayBeInHeaders ? costs.HeaderBytesMax : 0);
+    private long Bytes => (_kept * (ConnectionCosts.RequestBytes + _largeHeaderBytes)) + (_mayBeInHeaders ? costs.HeaderBytesMax : 0);
+
+    /// <summary>The most requests that the server can be working on. One whose handler has ended stays while its reply waits in a
+    /// buffer.</summary>
+    private int InUse => (int)Math.Min(Math.Min(_begun, costs.RequestsMax), _open + Volatile.Read(ref _buffers));
+
+    /// <summary>The connection has taken more buffers, or given some back if the number is negative.</summary>
+    public void CountBuffers(int more) => Interlocked.Add(ref _buffers, more);
+
+    /// <summary>A second has passed.</summary>
+    public long OnSecond()
+    {
+        lock (_gate)
+        {
+            long before = Bytes;
+            if (++_seconds >= KeptSeconds && costs.IsGrpc)
+                _kept = 0;
+            KeepThoseInUse();
+            return Bytes - before;
+        }
+    }
 
     /// <summary>Bytes have arrived. Unless they belong to the only possible request, they may be headers, of unknown length.</summary>
     public long OnInput()
@@ -45,9 +74,8 @@ internal sealed class RequestHeads(ConnectionCosts costs)
         lock (_gate)
         {
             long before = Bytes;
-            _openMax = Math.Max(_openMax, ++_open);
-            // Each request may be the last one that its objects have served.
-            _largeHeaderBytes = Math.Max(_largeHeaderBytes, Math.Min(_largeHeaderBytes + large, costs.RequestsMax * large));
+            (_open, _begun, _largeHeaderBytes) = (_open + 1, _begun + 1, Math.Max(_largeHeaderBytes, large));
+            KeepThoseInUse();
             // With HTTP/2, the next headers may be in the same input already.
             _mayBeInHeaders = costs.IsGrpc;
             return Bytes - before;
@@ -71,5 +99,11 @@ internal sealed class RequestHeads(ConnectionCosts costs)
                 characters += value?.Length ?? 0;
         }
         return sizeof(char) * characters;
+    }
+
+    private void KeepThoseInUse()
+    {
+        if (InUse is var used && used >= _kept)
+            (_kept, _seconds) = (used, 0);
     }
 }

@@ -52,25 +52,29 @@ internal sealed class ReplyValues : IDisposable
     private Copy Bring(Place place)
     {
         Copy copy = _newest[place.Key] = new Copy(place.Key, place.Bytes, place.Connection);
-        Count(copy, copy.Bytes);
+        _used += copy.Bytes;
+        _gate.Add(copy.Bytes);
         return copy;
     }
 
-    private void Count(Copy copy, long bytes)
+    /// <summary>Counts one more or one less user of a copy. It counts for its bringer only while that connection uses it.</summary>
+    private void CountUser(Copy? copy, GatedConnection connection, int more)
     {
-        _used += bytes;
-        if ((_broughtBy[copy.Bringer] = _broughtBy.GetValueOrDefault(copy.Bringer) + bytes) == 0)
-            _broughtBy.Remove(copy.Bringer);
-        _gate.Add(bytes);
-    }
-
-    private void Leave(Copy? copy)
-    {
-        if (copy is null || --copy.Users > 0)
+        if (copy is null)
+            return;
+        if (connection == copy.Bringer)
+        {
+            long bytes = copy.Bytes * (Math.Sign(copy.UsersOfBringer + more) - Math.Sign(copy.UsersOfBringer));
+            copy.UsersOfBringer += more;
+            if ((_broughtBy[connection] = _broughtBy.GetValueOrDefault(connection) + bytes) == 0)
+                _broughtBy.Remove(connection);
+        }
+        if ((copy.Users += more) > 0)
             return;
         if (_newest.GetValueOrDefault(copy.Key) == copy)
             _newest.Remove(copy.Key);
-        Count(copy, -copy.Bytes);
+        _used -= copy.Bytes;
+        _gate.Add(-copy.Bytes);
     }
 
     /// <summary>Gives room to those who wait. All who wait for the same record get the same room, because they will probably read the same
@@ -176,8 +180,8 @@ internal sealed class ReplyValues : IDisposable
 
         private void Use(Copy? copy)
         {
-            copy?.Users += 1;
-            values.Leave(_copy);
+            values.CountUser(copy, connection, 1);
+            values.CountUser(_copy, connection, -1);
             _copy = copy;
         }
     }
@@ -199,6 +203,9 @@ internal sealed class ReplyValues : IDisposable
 
         /// <summary>The places that send the value, or are about to read it.</summary>
         public int Users { get; set; }
+
+        /// <summary>Those of them that belong to <see cref="Bringer"/>.</summary>
+        public int UsersOfBringer { get; set; }
 
         /// <summary>Whether it has this value, or is empty and large enough.</summary>
         public bool Takes(ReadOnlyMemory<byte> value) => Value is { } own ? own.Span.SequenceEqual(value.Span) : value.Length <= bytes;

@@ -21,14 +21,14 @@ internal sealed class LongReply
     private static readonly SemaphoreSlim Turn = new(1);
 
     private readonly HttpContext _http;
-    private readonly ReplyPace _pace;
+    private readonly GatedConnection _connection;
     private readonly Queue<ReplyPart> _parts;
 
     /// <summary>The bytes of the first part that have been encoded.</summary>
     private int _offset;
 
     private LongReply(HttpContext http, IEnumerable<ReplyPart> parts) =>
-        (_http, _pace, _parts) = (http, new ReplyPace(GatedConnection.Of(http)), new(parts.Where(part => !part.Bytes.IsEmpty)));
+        (_http, _connection, _parts) = (http, GatedConnection.Of(http), new(parts.Where(part => !part.Bytes.IsEmpty)));
 
     /// <summary>Sends the body of a reply whose headers are set.</summary>
     /// <exception cref="OperationCanceledException">The client has gone.</exception>
@@ -64,7 +64,7 @@ internal sealed class LongReply
         // gRPC sends the last piece together with its trailers, which saves a system call.
         if (_parts.Count == 0 && HttpProtocol.IsHttp2(_http.Request.Protocol))
             return Task.CompletedTask;
-        return _pace.FollowAsync(client.FlushAsync(_http.RequestAborted).AsTask(), bytes);
+        return _connection.FollowAsync(client.FlushAsync(_http.RequestAborted).AsTask(), bytes);
     }
 
     /// <summary>Encodes into the server's next buffer, and returns the number of bytes written.</summary>

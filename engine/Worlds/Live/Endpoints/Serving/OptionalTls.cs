@@ -6,7 +6,6 @@ using System.Security.Cryptography.X509Certificates;
 using Aurigraph.Live.Endpoints.Connections;
 using Aurigraph.Live.Network;
 using Microsoft.AspNetCore.Connections;
-using Microsoft.AspNetCore.Connections.Features;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Http.Features;
 
@@ -55,7 +54,8 @@ internal sealed class OptionalTls(X509Certificate2 certificate, bool isGrpc, End
         }
         if (tls.IsAuthenticated)
         {
-            MemoryPool<byte> buffers = connection.Features.GetRequiredFeature<IMemoryPoolFeature>().MemoryPool;
+            // After a reset, these pipes may never give their buffers back, so they get none of the port's few large ones.
+            CountedBuffers buffers = new(MemoryPool<byte>.Shared, connection.Features.GetRequiredFeature<GatedConnection>().Add);
             Decrypted decrypted = new(
                 PipeReader.Create(tls, new StreamPipeReaderOptions(buffers, leaveOpen: true)),
                 PipeWriter.Create(tls, new StreamPipeWriterOptions(buffers, leaveOpen: true)));

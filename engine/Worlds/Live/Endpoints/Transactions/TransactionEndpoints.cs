@@ -2,6 +2,7 @@ using System.Buffers;
 using System.IO.Pipelines;
 using System.Text;
 using System.Text.Json;
+using Aurigraph.Live.Endpoints.Connections;
 using Aurigraph.Live.Endpoints.Replies;
 using Aurigraph.Live.Endpoints.Serving;
 using Aurigraph.Live.Nodes;
@@ -30,11 +31,13 @@ internal sealed class TransactionEndpoints(EndpointContext context)
         {
             context.Intake.RequirePermission(http);
             transaction = await ReadAsync(http).ConfigureAwait(false);
+            using GatedConnection.Charged submitted = GatedConnection.Of(http).Charge(transaction.Length);
             admitted = await context.Intake.SubmitAsync(transaction, http).ConfigureAwait(false);
         }
         catch (RequestRefusedException e)
         {
             AddHeaders(http.Response.Headers, e.Refusal, transaction);
+            using GatedConnection.Charged refused = GatedConnection.Of(http).Charge(transaction.Length);
             await context.Intake.SlowDownAsync(e.Refusal.Reason, http.RequestAborted).ConfigureAwait(false);
             throw;
         }
@@ -67,7 +70,14 @@ internal sealed class TransactionEndpoints(EndpointContext context)
         if (http.Request.ContentLength > bytesMax)
             throw TooLarge();
         PipeReader body = http.Request.BodyReader;
-        ReadResult read = await body.ReadAtLeastAsync(bytesMax + 1, http.RequestAborted).ConfigureAwait(false);
+        ReadResult read = await body.ReadAsync(http.RequestAborted).ConfigureAwait(false);
+        while (!read.IsCompleted && read.Buffer.Length <= bytesMax)
+        {
+            // The buffers of a socket count only for its port, which would not tell the gate whose they are.
+            using GatedConnection.Charged unfinished = GatedConnection.Of(http).Charge(read.Buffer.Length);
+            body.AdvanceTo(read.Buffer.Start, read.Buffer.End);
+            read = await body.ReadAsync(http.RequestAborted).ConfigureAwait(false);
+        }
         try
         {
             return read.Buffer.Length > bytesMax ? throw TooLarge() : Parse(read.Buffer, context.View.Identity);
