@@ -63,13 +63,8 @@ internal sealed class ConnectionGate(
     public void Add(long bytes)
     {
         memory.Add(bytes);
-        if (bytes <= 0 || !IsOverfull())
-            return;
-        lock (_gate)
-        {
-            while (IsOverfull() && _open.MaxBy(connection => connection.Waste) is { } wasteful)
-                Close(wasteful, RefusalKind.TooMany);
-        }
+        if (bytes > 0)
+            MakeRoom();
     }
 
     /// <summary>Closes the connections whose clients do not keep their <see cref="ReplyPace"/>, because a request lacks memory.</summary>
@@ -111,6 +106,17 @@ internal sealed class ConnectionGate(
             Close(stalled, RefusalKind.Silence);
     }
 
+    private void MakeRoom()
+    {
+        if (!IsOverfull())
+            return;
+        lock (_gate)
+        {
+            while (IsOverfull() && _open.MaxBy(connection => connection.Waste) is { } wasteful)
+                Close(wasteful, RefusalKind.TooMany);
+        }
+    }
+
     private bool IsOverfull() => memory.Excess > Interlocked.Read(ref _leavingBytes);
 
     /// <summary>At the limit, the connection that has been silent for longest goes, unless its transaction is at the node.</summary>
@@ -148,5 +154,7 @@ internal sealed class ConnectionGate(
             if (_leaving.Remove(connection, out long bytes))
                 Interlocked.Add(ref _leavingBytes, -bytes);
         }
+        // Others may have taken the bytes that it gave back while it was leaving, and need not ask for more.
+        MakeRoom();
     }
 }
