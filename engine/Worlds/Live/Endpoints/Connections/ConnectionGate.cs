@@ -18,7 +18,7 @@ internal sealed class ConnectionGate(
     /// <summary>A search for slow readers visits all connections, and many requests may ask for one at once.</summary>
     private static readonly TimeSpan SearchPause = TimeSpan.FromMilliseconds(20);
 
-    /// <summary>How long a silent connection has to end in good order before it is reset.</summary>
+    /// <summary>How long a connection has to end in good order before it is reset or given up.</summary>
     private static readonly TimeSpan Notice = TimeSpan.FromSeconds(3);
 
     private readonly Lock _gate = new();
@@ -49,7 +49,7 @@ internal sealed class ConnectionGate(
         try
         {
             entry.Begin();
-            await next(connection).ConfigureAwait(false);
+            await UntilEndedAsync(next(connection), connection.ConnectionClosed).ConfigureAwait(false);
         }
         finally
         {
@@ -96,6 +96,16 @@ internal sealed class ConnectionGate(
             if (IsSilentFor(connection, settings.KeepAliveTimeout))
                 connection.RequestClose();
         }
+    }
+
+    /// <summary>After a reset, the server may wait for ever for calls whose replies were stuck. Such a connection is given up, so that
+    /// its memory is freed and leaves the count.</summary>
+    private static async Task UntilEndedAsync(Task serving, CancellationToken socketClosed)
+    {
+        await serving.WaitAsync(socketClosed).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        await serving.WaitAsync(Notice, CancellationToken.None).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        if (serving.IsCompleted)
+            await serving.ConfigureAwait(false);
     }
 
     private static bool IsSilentFor(GatedConnection connection, TimeSpan time) => connection.WaitsForClient && connection.Silence >= time;
