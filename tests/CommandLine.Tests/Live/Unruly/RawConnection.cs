@@ -27,6 +27,10 @@ internal sealed class RawConnection : IDisposable
             await connection._socket.ConnectAsync(IPAddress.Loopback, port, stop);
             return connection;
         }
+        catch (SocketException e) when (e.SocketErrorCode == SocketError.ConnectionReset)
+        {
+            return connection; // The node has accepted and reset it at once.
+        }
         catch
         {
             connection.Dispose();

@@ -24,10 +24,9 @@ internal sealed class ConnectionGate(
     private readonly Lock _gate = new();
     private readonly HashSet<GatedConnection> _open = [];
 
-    /// <summary>The connections that were closed here and have not ended yet, with the bytes that they held. That memory is about to be
-    /// free, so it is no reason to close more.</summary>
-    private readonly Dictionary<GatedConnection, long> _leaving = [];
-    private long _leavingBytes;
+    /// <summary>The connections that were closed here and have not ended yet. Their memory is about to be free, so it is no reason to
+    /// close more.</summary>
+    private readonly HashSet<GatedConnection> _leaving = [];
     private long? _searchedAt;
 
     public ConnectionMemory Memory => memory;
@@ -118,7 +117,7 @@ internal sealed class ConnectionGate(
 
     private void MakeRoom()
     {
-        if (!IsOverfull())
+        if (memory.Excess <= 0)
             return;
         lock (_gate)
         {
@@ -127,7 +126,7 @@ internal sealed class ConnectionGate(
         }
     }
 
-    private bool IsOverfull() => memory.Excess > Interlocked.Read(ref _leavingBytes);
+    private bool IsOverfull() => memory.Excess > _leaving.Sum(connection => Math.Max(0, connection.Bytes));
 
     /// <summary>At the limit, the connection that has been silent for longest goes, unless its transaction is at the node.</summary>
     private bool TryEnter(GatedConnection entry, Socket? socket)
@@ -151,7 +150,7 @@ internal sealed class ConnectionGate(
     private void Close(GatedConnection connection, RefusalKind why)
     {
         _open.Remove(connection);
-        Interlocked.Add(ref _leavingBytes, _leaving[connection] = Math.Max(0, connection.Bytes));
+        _leaving.Add(connection);
         refusals.Add(why);
         connection.Close();
     }
@@ -161,10 +160,8 @@ internal sealed class ConnectionGate(
         lock (_gate)
         {
             _open.Remove(connection);
-            if (_leaving.Remove(connection, out long bytes))
-                Interlocked.Add(ref _leavingBytes, -bytes);
+            _leaving.Remove(connection);
         }
-        // Others may have taken the bytes that it gave back while it was leaving, and need not ask for more.
         MakeRoom();
     }
 }
