@@ -36,7 +36,8 @@ public sealed class RequestLimitTests
     {
         await using RunningEndpoints node = await RunningEndpoints.StartAsync();
 
-        (HttpStatusCode status, _) = await node.SubmitAsync("\uFEFF" + """{"fromAddress":"1","toAddress":"2","amount":3}""".PadLeft(63_000));
+        (HttpStatusCode status, _) =
+            await node.SubmitAsync("\uFEFF" + """{"fromAddress":"1","toAddress":"2","amount":3}""".PadLeft(63_000));
 
         Assert.Equal(HttpStatusCode.Accepted, status);
     }

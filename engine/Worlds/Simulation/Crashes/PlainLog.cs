@@ -61,7 +61,7 @@ internal sealed record PlainLog(
     /// <summary>The log without a body, unless an entry names that body.</summary>
     public PlainLog Without(BatchId body) => BatchesOf(Entries).Contains(body) ? this : this with { Bodies = Bodies.Remove(body) };
 
-    /// <summary>The log with only the bodies that its entries name, apart from those of some batches.</summary>
+    /// <summary>The log with only the bodies that its entries name, and without the bodies of some batches.</summary>
     public PlainLog WithNamedBodiesExcept(IEnumerable<BatchId> batches) =>
         this with { Bodies = Bodies.RemoveRange(Bodies.Keys.Except(BatchesOf(Entries).Except(batches))) };
 

@@ -24,7 +24,7 @@ internal sealed record SegmentFile(string Name, MemoryFile Content)
     /// <summary>False while the segment is being created: the file is then empty, or has the header from before its reuse.</summary>
     public bool HasHeader => NumberAt(16) == Number;
 
-    /// <summary>Whether a name is that of a segment.</summary>
+    /// <summary>Whether a file with this name is a segment.</summary>
     public static bool IsSegment(string name) => name.EndsWith(Extension, StringComparison.Ordinal);
 
     /// <summary>The segments in a folder, oldest first.</summary>

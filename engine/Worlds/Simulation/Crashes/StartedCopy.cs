@@ -96,7 +96,7 @@ internal sealed class StartedCopy
     private string? WrongState(LedgerAudit ledger, SeededGenerator draws)
     {
         if (ledger.Entries.ElementAtOrDefault((int)_state.Applied.Value) is not { } facts)
-            return $"its state is that of entry {_state.Applied}, which is not committed";
+            return $"its state is at entry {_state.Applied}, which is not committed";
         ulong right = facts.Hash - facts.Records.Hash;
         bool hasRightBalances = _book is not null ? _book.Hash == right : Storage.State.Balances!.Hash == right && HashOfRows() == right;
         if (!hasRightBalances || Storage.CountRecords() != facts.Records)

@@ -8,7 +8,7 @@ namespace Aurigraph.Simulation.Crashes;
 /// <param name="hasSettings">Whether the start has found the file with the settings.</param>
 internal sealed class WatchedAgreement(IAgreementStore files, bool hasSettings) : IAgreementStore
 {
-    /// <summary>The versions that the folder may hold after a crash: those of the last write that returned, or of a later one.</summary>
+    /// <summary>The versions that the folder may have after a crash, from the last completed write or a later one.</summary>
     public IReadOnlyList<StoredVersions> Possible { get; private set; } = [files.Versions];
 
     /// <summary>Whether the file with the settings must be durable.</summary>

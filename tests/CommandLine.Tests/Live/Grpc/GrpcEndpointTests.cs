@@ -318,7 +318,8 @@ public sealed class GrpcEndpointTests : IAsyncLifetime, IDisposable
 
         clock.Advance(TimeSpan.FromSeconds(200));
 
-        Assert.Contains("silent for 200 s", (await FailsAsync(StatusCode.DeadlineExceeded, stream.ResponseStream.MoveNext())).Status.Detail);
+        Assert.Contains("silent for 200 s",
+            (await FailsAsync(StatusCode.DeadlineExceeded, stream.ResponseStream.MoveNext())).Status.Detail);
     }
 
     [Fact]

@@ -20,7 +20,8 @@ public sealed class CrowdTests(ITestOutputHelper output)
     public async Task No_node_stops_or_fails_and_a_polite_client_gets_99_percent_of_its_answers(string memory)
     {
         await using var network = new ApplicationNetwork(
-            1, $"deployment.containers[0].memory={memory}", $"deployment.containers[1].memory={memory}", "workload.client.protocol=grpc-batch")
+            1, $"deployment.containers[0].memory={memory}", $"deployment.containers[1].memory={memory}",
+            "workload.client.protocol=grpc-batch")
         {
             Storage = "state: disk",
         };

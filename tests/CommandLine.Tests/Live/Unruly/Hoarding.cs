@@ -13,9 +13,11 @@ internal static class Hoarding
         ["an unfinished body"] = (60_000, node => node.SendAsync(
             "POST /api/v11/transactions HTTP/1.1\r\nHost: node\r\nContent-Type: application/json\r\nContent-Length: 64000\r\n\r\n"
             + new string(' ', 60_000))),
-        ["unread replies"] = (60_000, node => node.SendAsync(string.Concat(Enumerable.Repeat(RawConnection.Get("/api/v11/transactions.proto"), 400)))),
+        ["unread replies"] = (60_000, node => node.SendAsync(
+            string.Concat(Enumerable.Repeat(RawConnection.Get("/api/v11/transactions.proto"), 400)))),
         ["unfinished calls"] = (1_500_000, node => node.CallAsync("GetAccounts", UnfinishedMessage, isComplete: false, calls: 25)),
-        ["calls with long headers"] = (1_500_000, node => node.CallAsync("GetStatus", [0], isComplete: false, calls: 50, paddingBytes: 15_000)),
+        ["calls with long headers"] = (1_500_000, node => node.CallAsync(
+            "GetStatus", [0], isComplete: false, calls: 50, paddingBytes: 15_000)),
         ["unread short replies"] = (400_000, node => node.CallAsync(
             "GetAccounts", RawConnection.Framed(new AccountsRequest { Addresses = { 7 } }), isComplete: true, calls: 100, window: 0)),
         ["unread records"] = (1_000_000, node => node.CallAsync(

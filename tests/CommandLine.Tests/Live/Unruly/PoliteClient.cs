@@ -40,7 +40,8 @@ internal sealed class PoliteClient(IReadOnlyList<NodePorts> nodes) : IDisposable
         RepeatAsync("large record over gRPC", 1, turn => CallAsync(Shelf.Large(turn % Shelf.LargeCount), Shelf.LargeBytes), stop),
         RepeatAsync("readiness", 5, turn => GetAsync(turn, "/q/health/ready"), stop),
         RepeatAsync("small record over HTTP", 5, turn => GetAsync(turn, ServedRecords.PathOf(Shelf.Small(turn % Shelf.SmallCount))), stop),
-        RepeatAsync("large record over HTTP", 1, turn => GetAsync(turn, ServedRecords.PathOf(Shelf.Large(turn / 2 % Shelf.LargeCount))), stop),
+        RepeatAsync("large record over HTTP", 1,
+            turn => GetAsync(turn, ServedRecords.PathOf(Shelf.Large(turn / 2 % Shelf.LargeCount))), stop),
     ]);
 
     public void Dispose()
@@ -90,7 +91,8 @@ internal sealed class PoliteClient(IReadOnlyList<NodePorts> nodes) : IDisposable
 
     private async Task SubmitBatchAsync(int turn)
     {
-        byte[] calls = [.. Enumerable.Range(turn * CallsPerBatch, CallsPerBatch).SelectMany(n => CallOf(Shelf.Small(n % Shelf.SmallCount)))];
+        byte[] calls =
+            [.. Enumerable.Range(turn * CallsPerBatch, CallsPerBatch).SelectMany(n => CallOf(Shelf.Small(n % Shelf.SmallCount)))];
         using AsyncDuplexStreamingCall<Batch, BatchResults> stream = _grpc.Calls.SubmitBatches(deadline: Deadline);
         await stream.RequestStream.WriteAsync(new Batch { Transactions = ByteString.CopyFrom(calls) });
         await stream.RequestStream.CompleteAsync();

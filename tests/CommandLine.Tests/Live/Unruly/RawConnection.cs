@@ -56,7 +56,8 @@ internal sealed class RawConnection : IDisposable
     {
         byte[] buffer = new byte[Math.Min(bytes, 65_536)];
         long total = 0;
-        while (total < bytes && await _socket.ReceiveAsync(buffer.AsMemory(0, (int)Math.Min(buffer.Length, bytes - total)), stop) is > 0 and int read)
+        while (total < bytes
+            && await _socket.ReceiveAsync(buffer.AsMemory(0, (int)Math.Min(buffer.Length, bytes - total)), stop) is > 0 and int read)
             total += read;
         return total;
     }
@@ -78,7 +79,8 @@ internal sealed class RawConnection : IDisposable
             .. Header(":authority", "node"), .. Header("content-type", "application/grpc"), .. Header("x", new string('x', paddingBytes)),
         ];
         IEnumerable<byte> data = body.Chunk(FrameBytesMax).SelectMany(chunk => Frame(Data, 0, call, chunk));
-        return SendAsync([.. Frame(Headers, EndOfHeaders, call, headers), .. data, .. isComplete ? Frame(Data, EndOfCall, call, []) : []], stop);
+        return SendAsync(
+            [.. Frame(Headers, EndOfHeaders, call, headers), .. data, .. isComplete ? Frame(Data, EndOfCall, call, []) : []], stop);
     }
 
     /// <summary>Has the connection end with a reset.</summary>
@@ -102,7 +104,8 @@ internal sealed class RawConnection : IDisposable
         return [.. length, .. Encoding.ASCII.GetBytes(text)];
     }
 
-    /// <summary>A socket keeps the last buffer that it has sent, which would look like memory of the node. So nothing is sent last.</summary>
+    /// <summary>A socket keeps the last buffer that it has sent, which would look like memory of the node.
+    /// An empty send makes it let go.</summary>
     private async Task SendAsync(byte[] bytes, CancellationToken stop)
     {
         await _socket.SendAsync(bytes, stop);

@@ -39,7 +39,8 @@ public sealed class RecordReplyTests
             Assert.Equal((Key, true, 20), ((string?)reply["key"], (bool)reply["exists"]!, (int)reply["lastApplied"]!));
             Assert.Equal(Convert.ToBase64String(value), (string?)reply["value"]);
             Assert.Equal(Utf8.IsValid(value) ? Encoding.UTF8.GetString(value) : null, (string?)reply["text"]);
-            Assert.Equal(new RecordReply { Value = Google.Protobuf.ByteString.CopyFrom(value), LastApplied = 20 }, await CallAsync(node, Key));
+            Assert.Equal(
+                new RecordReply { Value = Google.Protobuf.ByteString.CopyFrom(value), LastApplied = 20 }, await CallAsync(node, Key));
         }
         Assert.Equal("""{"key":"none","exists":false,"lastApplied":20}""", await node.Http.GetStringAsync(PathOf("none")));
         Assert.Equal(new RecordReply { LastApplied = 20 }, await CallAsync(node, "none"));

@@ -44,7 +44,8 @@ internal sealed class ServedRecords : IAsyncDisposable
         FakeNodeView view = new(self)
         {
             Connections = served.Memory,
-            Entrance = new NodeEntrance(self, gate, _ => { }, () => true, MonotonicClock.Instance) { Calls = calls ?? CallMemory.Unlimited() },
+            Entrance = new NodeEntrance(self, gate, _ => { }, () => true, MonotonicClock.Instance)
+                { Calls = calls ?? CallMemory.Unlimited() },
             Accounts = new AccountQueries(ReadAccounts, () => null) { ReadRecord = served.ReadRecord },
         };
         view.Identity = view.Identity with { Calls = new CallRules(1_000, 0, 64_000) { Kinds = 1, Records = new(LargestBytes, 1) } };

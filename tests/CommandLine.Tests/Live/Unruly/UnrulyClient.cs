@@ -37,7 +37,8 @@ internal sealed class UnrulyClient(int seed, IReadOnlyList<NodePorts> nodes)
         return visits;
     }
 
-    private string Key() => _random.Next(4) == 0 ? Shelf.Small(_random.Next(Shelf.SmallCount)) : Shelf.Large(_random.Next(Shelf.LargeCount));
+    private string Key() =>
+        _random.Next(4) == 0 ? Shelf.Small(_random.Next(Shelf.SmallCount)) : Shelf.Large(_random.Next(Shelf.LargeCount));
 
     private async Task VisitAsync(NodePorts node, CancellationToken stop)
     {

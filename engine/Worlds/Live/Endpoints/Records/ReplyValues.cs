@@ -20,7 +20,7 @@ internal sealed class ReplyValues : IDisposable
     private readonly long _room;
     private readonly ITimer _search;
 
-    // The lock guards all fields below, and those of the places and copies.
+    // The lock guards all fields below, and the fields of the places and copies.
     private readonly Lock _lock = new();
     private readonly LinkedList<Place> _waiting = new();
     private readonly Dictionary<string, Copy> _newest = new(StringComparer.Ordinal);
@@ -204,7 +204,7 @@ internal sealed class ReplyValues : IDisposable
         /// <summary>The places that send the value, or are about to read it.</summary>
         public int Users { get; set; }
 
-        /// <summary>Those of them that belong to <see cref="Bringer"/>.</summary>
+        /// <summary>The users that belong to <see cref="Bringer"/>.</summary>
         public int UsersOfBringer { get; set; }
 
         /// <summary>Whether it has this value, or is empty and large enough.</summary>
