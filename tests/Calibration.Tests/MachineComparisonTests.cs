@@ -41,14 +41,23 @@ public sealed class MachineComparisonTests
     [Fact]
     public void Compared_with_a_table_of_half_its_speed_this_machine_is_twice_as_fast()
     {
-        MeasuredMachine first = MachineComparison.Run(Equal, TimeSpan.Zero, _ => { }, default);
-        SortedDictionary<string, double> slower = new(StringComparer.Ordinal);
-        foreach ((string kernel, double speed) in first.Speeds)
-            slower[kernel] = 2 / speed;
-        MeasuredMachine factors = MachineComparison.Run(slower, TimeSpan.FromMilliseconds(500), _ => { }, default);
-        // Other programs may slow down one of the two measurements; a wrong unit would cause a larger error.
-        Assert.InRange(factors.CoreSpeed, 0.5, 8);
-        Assert.InRange(factors.CryptoSpeed, 0.5, 8);
+        SortedDictionary<string, double> slower = Speeds(2, 0.2, 60, 100_000);
+        SortedDictionary<string, List<double>> times = new(StringComparer.Ordinal);
+        foreach ((string kernel, double time) in slower)
+            times[kernel] = [.. Enumerable.Repeat(time / 2, 19), time * 50]; // Another program has delayed one sample.
+
+        MeasuredMachine factors = MachineComparison.Compare(slower, times);
+
+        Assert.Equal(2, factors.CoreSpeed, 1e-9);
+        Assert.Equal(2, factors.CryptoSpeed, 1e-9);
+    }
+
+    [Fact]
+    public void A_comparison_measures_every_kernel()
+    {
+        MeasuredMachine factors = MachineComparison.Run(Equal, TimeSpan.Zero, _ => { }, default);
+        Assert.Equal(Equal.Keys, factors.Speeds.Select(s => s.Key));
+        Assert.All(factors.Speeds, s => Assert.True(double.IsFinite(s.Value) && s.Value > 0, s.Key));
     }
 
     [Fact]

@@ -29,8 +29,12 @@ public static class MachineComparison
             throw new ArgumentException(
                 $"The table has no time for the kernel `{missing}`. Use a table made by `{ProgramName.Text} calibrate`.",
                 nameof(reference));
-        SortedDictionary<string, List<double>> times =
-            KernelRound.Run(time, share => progress(new CalibrationProgress(share, "kernels")), cancellation);
+        return Compare(reference, KernelRound.Run(time, share => progress(new CalibrationProgress(share, "kernels")), cancellation));
+    }
+
+    /// <summary>Compares the measured times of each kernel with its time in a table. Both are nanoseconds for one unit.</summary>
+    internal static MeasuredMachine Compare(IReadOnlyDictionary<string, double> reference, SortedDictionary<string, List<double>> times)
+    {
         SortedDictionary<string, double> speeds = new(StringComparer.Ordinal);
         foreach ((string kernel, List<double> taken) in times)
             speeds[kernel] = reference[kernel] / Quantile.Of(taken, Calibrator.Best);

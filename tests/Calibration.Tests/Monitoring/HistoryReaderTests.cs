@@ -247,7 +247,7 @@ public sealed class HistoryReaderTests
     }
 
     internal static NetworkHistory Read(HistoryRequest request, ExperimentDefinition? experiment = null) =>
-        HistoryReader.Read(request, experiment ?? MadeUpNetwork.Ledger, CancellationToken.None);
+        HistoryReader.Read(request with { FirstPatience = Stuck.After }, experiment ?? MadeUpNetwork.Ledger, CancellationToken.None);
 
     internal static NetworkHistory Read(MadeUpNetwork network, string mapping = "aurigraph", ExperimentDefinition? experiment = null)
     {

@@ -33,7 +33,7 @@ public static class HistoryReader
         if (request.Source.Contains("://", StringComparison.Ordinal))
         {
             using PrometheusClient client = new(request.Source, request.CredentialsFile, request.Headers, cancellation);
-            answers = ServerAnswers.Read(client, mapping, from, Math.Min(to ?? now, now), now);
+            answers = ServerAnswers.Read(client, mapping, from, Math.Min(to ?? now, now), now, request.FirstPatience);
         }
         else
             answers = ExportedAnswers.Read(request.Source, mapping, from, to);

@@ -22,4 +22,8 @@ public sealed record HistoryRequest(string Source)
 
     /// <summary>Where to save the answers, so that they can be a <see cref="Source"/>; null for nowhere.</summary>
     public string? ExportFile { get; init; }
+
+    /// <summary>How long to wait for the first answer. That query is for a single moment, which takes a server no time, so a wrong address
+    /// shows early.</summary>
+    internal TimeSpan FirstPatience { get; init; } = TimeSpan.FromSeconds(10);
 }

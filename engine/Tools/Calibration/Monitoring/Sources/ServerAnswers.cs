@@ -8,17 +8,17 @@ internal static class ServerAnswers
 {
     private const double DefaultRange = 48 * 3_600;
 
-    /// <summary>Prometheus ends a query after two minutes. One for a single moment takes it no time.</summary>
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(130), FirstPatience = TimeSpan.FromSeconds(10);
+    /// <summary>Prometheus ends a query after two minutes.</summary>
+    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(130);
 
     /// <summary>Reads the part of a range that has data. Times are seconds since 1970.</summary>
     /// <exception cref="MonitoringException">The server does not answer, or has too little data.</exception>
-    public static AnswerSet Read(PrometheusClient client, MetricMapping mapping, double? from, double to, double now)
+    public static AnswerSet Read(PrometheusClient client, MetricMapping mapping, double? from, double to, double now, TimeSpan firstPatience)
     {
         double start = from ?? to - DefaultRange;
         if (start >= to)
             throw new MonitoringException($"The range from {MomentText.Of(start)} is empty: it lies ahead. Give an earlier --from.");
-        client.Ask(mapping.Nodes, new TimeGrid(Math.Floor(to), 1, 1), mapping.Nodes, FirstPatience);
+        client.Ask(mapping.Nodes, new TimeGrid(Math.Floor(to), 1, 1), mapping.Nodes, firstPatience);
         (double first, double last, double? interval) = Extent(client, mapping, start, to);
         // A scrape under way has its time already, but its values arrive later: between two of our queries, perhaps.
         last = Math.Min(last, now - 1 - Math.Min(interval ?? 0, 15));
