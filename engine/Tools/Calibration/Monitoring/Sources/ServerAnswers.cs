@@ -13,7 +13,8 @@ internal static class ServerAnswers
 
     /// <summary>Reads the part of a range that has data. Times are seconds since 1970.</summary>
     /// <exception cref="MonitoringException">The server does not answer, or has too little data.</exception>
-    public static AnswerSet Read(PrometheusClient client, MetricMapping mapping, double? from, double to, double now, TimeSpan firstPatience)
+    public static AnswerSet Read(
+        PrometheusClient client, MetricMapping mapping, double? from, double to, double now, TimeSpan firstPatience)
     {
         double start = from ?? to - DefaultRange;
         if (start >= to)
