@@ -21,6 +21,8 @@ if (args is ["loss", .. var lossy])
     return LossComparison.Run(lossy);
 if (args is ["etcd", .. var beside])
     return await EtcdComparison.RunAsync(beside).ConfigureAwait(false);
+if (args is ["forgeries", .. var builds])
+    return await ForgeryComparison.RunAsync(builds).ConfigureAwait(false);
 if (args is ["learn-etcd", .. var ofEtcd])
     return await EtcdStudy.RunAsync(ofEtcd).ConfigureAwait(false);
 if (args is ["learn-options", .. var ofOptions])

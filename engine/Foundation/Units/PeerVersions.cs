@@ -7,7 +7,7 @@ public static class PeerVersions
     public const int Oldest = 3;
 
     /// <summary>The newest version that this release speaks.</summary>
-    public const int Newest = 7;
+    public const int Newest = 8;
 
     /// <summary>The first version in which nodes tell each other what they have agreed on.</summary>
     public const int WithNotices = 4;
@@ -26,6 +26,9 @@ public static class PeerVersions
 
     /// <summary>The first version in which the digest of a batch is its BLAKE3 hash instead of its SHA-256 hash.</summary>
     public const int WithBlake3 = 7;
+
+    /// <summary>The first version in which Ed25519 signatures are judged by a rule that lets a node check many at once.</summary>
+    public const int WithSignatureGroups = 8;
 
     /// <summary>The version that a network must use before it takes calls.</summary>
     /// <param name="hasRecords">Whether its application has records.</param>

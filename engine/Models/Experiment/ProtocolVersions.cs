@@ -28,6 +28,9 @@ public static class ProtocolVersions
     /// <inheritdoc cref="PeerVersions.WithBlake3"/>
     public const int WithBlake3 = PeerVersions.WithBlake3;
 
+    /// <inheritdoc cref="PeerVersions.WithSignatureGroups"/>
+    public const int WithSignatureGroups = PeerVersions.WithSignatureGroups;
+
     /// <inheritdoc cref="PeerVersions.Oldest"/>
     public static int Oldest => PeerVersions.Oldest;
 

@@ -306,4 +306,7 @@ public sealed record OriginSettings
 
     /// <summary>How many cores may receive the requests of one group, or check its signatures, in parallel.</summary>
     public required int VerifyParallelism { get; init; }
+
+    /// <summary>Whether signatures cost less the more of them one thread checks together. See <see cref="SignatureGroups"/>.</summary>
+    public bool GainsFromSignatureGroups { get; init; }
 }

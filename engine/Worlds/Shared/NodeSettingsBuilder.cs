@@ -132,5 +132,6 @@ public sealed class NodeSettingsBuilder
         Window = _window,
         CreditDelay = LoadWindows.CreditDelay(_origins.Count) * _experiment.Live.Slowdown,
         VerifyParallelism = Math.Min(_experiment.Deployment.CoresAtOnce(container), container.Threads),
+        GainsFromSignatureGroups = _experiment.Costs.VerifyGroupSpeedup > 1,
     };
 }

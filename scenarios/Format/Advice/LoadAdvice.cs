@@ -66,8 +66,7 @@ internal static class LoadAdvice
 
     private static void Cores(ExperimentDefinition experiment, double peak, List<Container> admitting, WarningList warnings)
     {
-        double verify = experiment.Costs.VerifySignatureNs;
-        double needed = peak * verify / 1e9;
+        double needed = peak * experiment.AdmissionCheckNs() / 1e9;
         double cores = experiment.Deployment.CoresOf(admitting);
         warnings.When(needed > cores, "crypto.more-than-cores",
             $"Checking {Counted(peak, "signature")} per second takes {Counted(needed, "core")}; " +
@@ -77,7 +76,8 @@ internal static class LoadAdvice
             return;
         Container tightest = experiment.Deployment.Containers.Where(c => c.Role == NodeRole.Validator)
             .MinBy(c => (double)c.Cores / Checks(experiment, c))!;
-        double everywhere = needed * Checks(experiment, tightest);
+        double inFullGroups = experiment.Costs.VerifySignatureNs / experiment.Costs.VerifyGroupSpeedup;
+        double everywhere = peak * inFullGroups / 1e9 * Checks(experiment, tightest);
         warnings.When(everywhere > tightest.Cores, "crypto.more-than-validator-cores",
             $"Checking {Counted(peak, "signature")} per second in {tightest.Id} takes {Counted(everywhere, "core")}; " +
             $"it has {tightest.Cores}.");

@@ -16,7 +16,7 @@ public sealed record CostStatement(string Key, double Value, double? Uncertainty
         "diskBandwidth" or "diskReadBandwidth" => "bytesPerSecond",
         "diskReadIops" => "perSecond",
         "stateBytesPerTransaction" => "bytes",
-        "diskQueueDepth" or "storeReadsPerTransaction" or "storeReadAhead" or "storeCompressionRatio" => "number",
+        "verifyGroupSpeedup" or "diskQueueDepth" or "storeReadsPerTransaction" or "storeReadAhead" or "storeCompressionRatio" => "number",
         _ => NodeCostKey.All.FirstOrDefault(k => k.Name == Key)?.Unit switch
         {
             NodeCostUnit.Bytes => "bytes",

@@ -57,6 +57,11 @@ internal static class CostKeys
     public static readonly Key<Either<Stated<double>>> VerifySignature = new("verifySignature",
         new StatedOrGroupShape<double>(CpuCost, ByScheme),
         "CPU time per signature check: one value for `crypto.scheme`, or one per scheme.") { DefaultNote = FromBase };
+    public static readonly Key<double> VerifyGroupSpeedup = new("verifyGroupSpeedup", Quantities.Number.Between(1, 100),
+        "How many times as fast an Ed25519 signature is checked in a full group as by itself. With 1, a simulated node forms no groups.")
+    {
+        DefaultNote = "from `base`, else 1",
+    };
     public static readonly Key<Stated<double>> HashConstant = Cost("hashConstant", "CPU time per hash.");
     public static readonly Key<Stated<double>> HashPerByte = Cost("hashPerByte", "CPU time per byte hashed.");
     public static readonly Key<Stated<double>> BatchPerTransaction = Cost("batchPerTransaction",
@@ -111,14 +116,14 @@ internal static class CostKeys
     public static readonly IReadOnlyList<Key> OfNode = [.. NodeCostKey.All.Select(NodeKey)];
 
     /// <summary>Costs that are derived from others if neither a table nor its bases state them.</summary>
-    public static readonly IReadOnlyList<Key> Derived = [DiskReadBandwidth, StateBytesPerTransaction];
+    public static readonly IReadOnlyList<Key> Derived = [VerifyGroupSpeedup, DiskReadBandwidth, StateBytesPerTransaction];
 
     /// <summary>All costs.</summary>
     public static readonly IReadOnlyList<Key> Costs = [MessageConstant, MessagePerByte, CompressPerByte, DecompressPerByte, VerifySignature,
-        HashConstant, HashPerByte, BatchPerTransaction, RequestPerTransaction, SerialPerTransaction, SerialPerCopy, ApplyPerTransaction,
-        ContextSwitch, DiskSyncLatency, DiskBandwidth, DiskReadBandwidth, DiskReadIops, DiskQueueDepth, DiskReadLatency, StoreReadCpu,
-        StoreMissCpu, StoreReadsPerTransaction, StoreReadAhead, StateBytesPerTransaction, StoreMergePerByte, StoreCompressionRatio,
-        Quantum, .. OfNode];
+        VerifyGroupSpeedup, HashConstant, HashPerByte, BatchPerTransaction, RequestPerTransaction, SerialPerTransaction, SerialPerCopy,
+        ApplyPerTransaction, ContextSwitch, DiskSyncLatency, DiskBandwidth, DiskReadBandwidth, DiskReadIops, DiskQueueDepth,
+        DiskReadLatency, StoreReadCpu, StoreMissCpu, StoreReadsPerTransaction, StoreReadAhead, StateBytesPerTransaction, StoreMergePerByte,
+        StoreCompressionRatio, Quantum, .. OfNode];
 
     /// <summary>Costs that a table or its bases must state.</summary>
     public static readonly IReadOnlyList<Key> Required = [.. Costs.Except(Derived).Except(OfNode)];

@@ -51,6 +51,7 @@ public sealed class DocumentedDefaultTests : IDisposable
         ["costs.diskReadBandwidth: `diskBandwidth` if this table sets it, else from `base`"] = "7MB/s",
         ["costs.stateBytesPerTransaction: from `base`, else the size of the accounts"] = "250B",
         ["costs.verifySignature: from `base`"] = $"{{ ed25519: {ReferenceCost("ed25519")} }}",
+        ["costs.verifyGroupSpeedup: from `base`, else 1"] = "1",
         ["costs.application.factor: from `base`, else 1"] = "1",
         ["costs.application.kinds[].declined: 0%"] = "0%",
         ["workload.records: 1,000 records, if the load uses any"] = "{ existing: 1000 }",

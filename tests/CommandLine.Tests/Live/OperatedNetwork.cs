@@ -1,5 +1,7 @@
 using System.Diagnostics;
+using System.Net;
 using System.Net.Http;
+using System.Text;
 using System.Text.Json.Nodes;
 using Aurigraph.CommandLine.Tests.Running;
 using Aurigraph.Experiment;
@@ -151,6 +153,14 @@ internal sealed class OperatedNetwork : IAsyncDisposable
         {
             return null;
         }
+    }
+
+    /// <summary>Posts JSON to a node that answers.</summary>
+    public async Task<(HttpStatusCode Status, JsonNode? Reply)> PostAsync(NodeId node, string path, string json)
+    {
+        using StringContent content = new(json, Encoding.UTF8, "application/json");
+        using HttpResponseMessage reply = await _client.PostAsync(new Uri($"http://127.0.0.1:{_ports[node] + 2}{path}"), content);
+        return (reply.StatusCode, JsonNode.Parse(await reply.Content.ReadAsStringAsync()));
     }
 
     /// <summary>The metrics of a node that answers, as text.</summary>

@@ -1,6 +1,12 @@
+using System.Net;
+using System.Numerics;
+using System.Security.Cryptography;
+using System.Text.Json.Nodes;
 using Aurigraph.CommandLine.Tests.Running;
 using Aurigraph.Experiment;
 using Aurigraph.Live.Network;
+using Aurigraph.Live.Tests.Crypto.Edwards;
+using Aurigraph.Node.Transactions;
 using Aurigraph.Units;
 using Xunit.Abstractions;
 
@@ -31,6 +37,7 @@ public sealed class UpgradeTests(ITestOutputHelper output)
         workload: { accounts: { count: 1K, skew: none }, stages: [ { rate: 300/s, for: rest } ] }
         """;
 
+    private const string Transactions = "/api/v11/transactions";
     private const string Mix = "[{name: swap, share: 90%, size: 100B, cpu: 50us, reads: 2}, {name: document, share: 10%, size: 2KB}]";
     private const string Snappy = "network: { compression: { codec: snappy, above: 1B }, messageBatching: { maxDelay: 2ms } }";
 
@@ -54,6 +61,35 @@ public sealed class UpgradeTests(ITestOutputHelper output)
         output.WriteLine(await network.AuditAsync(all));
         foreach (Container container in all.DistinctBy(c => c.Role))
             (await network.VerifyAsync(container.Nodes[0], "mix.yaml")).Exits(ExitCode.Done);
+    }
+
+    [Fact]
+    [Trait("Suite", "promises")]
+    public async Task A_signature_that_only_the_new_rule_accepts_is_refused_until_no_validator_would_refuse_it()
+    {
+        await using var network = new OperatedNetwork(5);
+        string signed = Scenario.Replace("scheme: none", "scheme: ed25519, verify: every-validator", StringComparison.Ordinal);
+        IReadOnlyList<Container> all = network.WriteForAnyRelease("a.yaml", $"{WithCostsOfRelease(signed)}\nseed: 42");
+        foreach (Container container in all)
+            network.Start(container, "a.yaml", OldProgram, HeldAt(ProtocolVersions.WithSignatureGroups - 1));
+        await network.UntilReadyAsync(all);
+        await network.LoadAsync("a.yaml", all);
+        string disputed = $$"""{"raw":"{{Convert.ToBase64String(DisputedTransfer())}}"}""";
+        Task<(HttpStatusCode Status, JsonNode? Reply)> SubmitAsync() => network.PostAsync(NodeId.Business(1), Transactions, disputed);
+
+        foreach (Container container in all.Reverse())
+        {
+            Assert.Equal(HttpStatusCode.UnprocessableEntity, (await SubmitAsync()).Status);
+            await network.RestartAsync([container], "a.yaml");
+        }
+        await UntilVersionAsync(network, all, ProtocolVersions.Newest);
+        (HttpStatusCode status, JsonNode? reply) = await SubmitAsync();
+
+        Assert.Equal(HttpStatusCode.Accepted, status);
+        await network.UntilAsync(
+            async () => (string?)(await network.GetAsync(NodeId.Business(1), $"{Transactions}/{reply!["id"]}"))?["outcome"]
+                == "applied", "the transfer is applied");
+        output.WriteLine(await network.AuditAsync(all));
     }
 
     [Fact]
@@ -178,6 +214,19 @@ public sealed class UpgradeTests(ITestOutputHelper output)
             await network.UntilAsync(
                 async () => (int?)(await network.ProtocolAsync(node))?["stateVersion"] == version, $"{node} uses version {version}");
         }
+    }
+
+    /// <summary>A transfer of account 7 under the seed 42, whose R has a part of order 8. See docs/reference/signatures.md.</summary>
+    private static byte[] DisputedTransfer()
+    {
+        byte[] message = new byte[250];
+        new Transfer(7, 8, 90, 1).Write(message);
+        byte[] hash = SHA512.HashData(PlainPoint.Bytes(42 + ((BigInteger)8 << 64)));
+        BigInteger secret = (PlainPoint.Number(hash.AsSpan(0, 32)) % BigInteger.Pow(2, 254) / 8 * 8) + BigInteger.Pow(2, 254);
+        BigInteger nonce = 12_345;
+        byte[] commitment = ((nonce * PlainPoint.Base) + PlainPoint.Small[1]).Encode();
+        BigInteger challenge = PlainPoint.Challenge(commitment, (secret * PlainPoint.Base).Encode(), message);
+        return [.. message, .. commitment, .. PlainPoint.Bytes((nonce + (challenge * secret)) % PlainPoint.L)];
     }
 
     private static string[] HeldAt(int version) => ["--set", $"live.protocolVersion={version}"];

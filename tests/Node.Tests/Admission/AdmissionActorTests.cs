@@ -67,4 +67,24 @@ public sealed class AdmissionActorTests : IDisposable
         node.Settle();
         Assert.Equal(node.Kernel.Now, Assert.Single(node.Probe.Closed).Batch.Groups[0].AdmittedAt);
     }
+
+    [Theory]
+    [InlineData(PeerVersions.WithSignatureGroups, "10 on 1, 90 on 1")]
+    [InlineData(PeerVersions.WithSignatureGroups - 1, "10 on 2, 20 on 2, 30 on 2, 40 on 2")]
+    public void Submissions_that_arrive_during_a_check_form_one_group_if_the_protocol_version_allows_it(int version, string jobs)
+    {
+        NodeSettings settings = Given.Node(Given.B1);
+        using var node = new NodeBench(settings with
+        {
+            Origin = settings.Origin with { Signed = true, GainsFromSignatureGroups = true },
+            Peers = settings.Peers with { NewestVersion = version },
+        });
+        node.Compute.Holding.Add(ComputeKind.VerifySignatures);
+        Array.ForEach([10, 20, 30, 40], count => node.Submit(Given.Transactions(count)));
+        node.Compute.Complete(ComputeKind.VerifySignatures);
+        node.Settle();
+
+        IEnumerable<ComputeJob> checks = node.Compute.Jobs.Where(job => job.Kind == ComputeKind.VerifySignatures);
+        Assert.Equal(jobs, string.Join(", ", checks.Select(job => $"{job.Items} on {job.Parallelism}")));
+    }
 }

@@ -76,7 +76,7 @@ public sealed class ClosingTests
             + $"live: {{ protocolVersion: 4 }}\nfaults: [ {{ at: 400ms, leave: validator-5 }}, {string.Join(", ", upgrades)} ]";
 
         Assert.Empty(Given.Unjudged(scenario).Safety.Violations);
-        Assert.Contains(Given.Log(scenario), line => line.Contains("all nodes speak protocol version 7", StringComparison.Ordinal));
+        Assert.Contains(Given.Log(scenario), line => line.Contains("all nodes speak protocol version 8", StringComparison.Ordinal));
     }
 
     [Fact]

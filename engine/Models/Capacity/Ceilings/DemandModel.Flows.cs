@@ -24,7 +24,7 @@ internal sealed partial class DemandModel
                 _containers[origin.Container].WholeCores);
             Compute(demand, origin.Container, Work.Serial, origin.Groups, group * _costs.SerialNs(_layout.CopiesFrom(origin.Node)), 1);
             if (IsSigned)
-                Compute(demand, origin.Container, Work.Verification, origin.Groups, origin.Rate / origin.Groups * _costs.VerifySignatureNs,
+                Compute(demand, origin.Container, Work.Verification, origin.Groups, group * _experiment.AdmissionCheckNs(),
                     _containers[origin.Container].WholeCores);
             demand.Allocated[origin.Container] += origin.Rate * _experiment.Crypto.CheckAllocation.Bytes;
             double size = origin.BatchTransactions;
@@ -77,8 +77,8 @@ internal sealed partial class DemandModel
             _ => 0,
         };
         demand.Allocated[container] += batches * checks * transactions * _experiment.Crypto.CheckAllocation.Bytes;
-        Compute(demand, container, Work.Verification, batches * checks, transactions * _costs.VerifySignatureNs,
-            _containers[container].WholeCores);
+        int threads = Math.Min(_containers[container].WholeCores, _containers[container].Threads);
+        Compute(demand, container, Work.Verification, batches * checks, transactions * _costs.CheckNsAmong(transactions, threads), threads);
         if (!ThroughLeader)
             Log(demand, container, batches * validators * (WireSizes.RecordHeader + WireSizes.Reference + body));
     }

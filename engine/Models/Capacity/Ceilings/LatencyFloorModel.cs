@@ -75,8 +75,9 @@ internal sealed class LatencyFloorModel
     private double Admission()
     {
         double group = _origin.Rate / _origin.Groups;
-        double check = _experiment.Crypto.Scheme == SignatureScheme.None ? 0 : group * _costs.VerifySignatureNs;
-        return (Parallel(group * _costs.RequestPerTransactionNs) + Parallel(check)
+        double check = _experiment.Crypto.Scheme == SignatureScheme.None ? 0
+            : CheckNs(group, _layout.Containers[_origin.Container], _experiment.AdmitsInGroups());
+        return (Parallel(group * _costs.RequestPerTransactionNs) + check
             + (group * _costs.SerialNs(_layout.CopiesFrom(_origin.Node))) + Cost(NodeCost.Submission)) / 1e9;
     }
 
@@ -102,8 +103,15 @@ internal sealed class LatencyFloorModel
     {
         if (_experiment.Crypto.Scheme == SignatureScheme.None || _experiment.Crypto.Verify == VerifyAt.Ingress)
             return 0;
-        double job = _origin.BatchTransactions * _costs.VerifySignatureNs;
-        return job / Pieces(job, _layout.Containers[_layout.Leader], int.MaxValue) / 1e9;
+        return CheckNs(_origin.BatchTransactions, _layout.Containers[_layout.Leader], inGroups: _costs.VerifyGroupSpeedup > 1) / 1e9;
+    }
+
+    /// <summary>How long an idle container takes to check some signatures.</summary>
+    private double CheckNs(double signatures, Container container, bool inGroups)
+    {
+        int threads = Math.Min(container.WholeCores, container.Threads);
+        double job = signatures * (inGroups ? _costs.CheckNsAmong(signatures, threads) : _costs.VerifySignatureNs);
+        return job / Pieces(job, container, inGroups ? SignatureGroups.ThreadsFor(signatures, threads) : threads);
     }
 
     /// <summary>The k-th smallest of the leader's disk write and each follower's round trip with its disk write, where k is the quorum

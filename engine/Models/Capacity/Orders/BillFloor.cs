@@ -23,7 +23,7 @@ internal sealed class BillFloor
     {
         (ExperimentDefinition scenario, double tps) = (space.Now.Experiment, space.Target.Tps);
         (_space, _machine) = (space, list.Types.Min(type => type.Price));
-        double cores = scenario.Crypto.Scheme == SignatureScheme.None ? 0 : tps * (1 + headroom) * scenario.Costs.VerifySignatureNs / 1e9;
+        double cores = scenario.Crypto.Scheme == SignatureScheme.None ? 0 : tps * (1 + headroom) * scenario.AdmissionCheckNs() / 1e9;
         _checks = cores * list.Types.Min(type => type.Price / (type.Threads * type.Yield.Value));
         double perGiB = list.Types.Any(type => type.Local is not null) ? 0 : list.Volumes.Select(v => v.PricePerGiB).DefaultIfEmpty().Min();
         var disks = new DiskNeeds(scenario, tps, space.Rules);

@@ -51,6 +51,20 @@ public sealed partial record CostTable
     /// <summary>CPU time of verifying the signature of a transaction, nanoseconds.</summary>
     public required double VerifySignatureNs { get; init; }
 
+    /// <summary>How many times as fast a signature is checked in a full group as by itself; at least 1. With 1, no groups are
+    /// formed.</summary>
+    public double VerifyGroupSpeedup { get; init; } = 1;
+
+    /// <summary>The CPU time of a signature that one thread checks together with others, as a share of <see cref="VerifySignatureNs"/>.
+    /// From a single signature to a full group, measured times fall about as one over the square root of the group's size.</summary>
+    /// <param name="signatures">The signatures of that thread. Fewer than 1 count as 1.</param>
+    public double VerifyShareAmong(double signatures)
+    {
+        double size = Math.Max(1, signatures / SignatureGroups.GroupsOf(signatures));
+        double ofFull = 1 / VerifyGroupSpeedup, rootOfFull = Math.Sqrt(SignatureGroups.SizeMax);
+        return ofFull + ((1 - ofFull) * ((rootOfFull / Math.Sqrt(size)) - 1) / (rootOfFull - 1));
+    }
+
     /// <summary>CPU time per hash, without its bytes, nanoseconds.</summary>
     public required double HashConstantNs { get; init; }
 

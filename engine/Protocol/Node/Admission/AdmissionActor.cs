@@ -15,13 +15,14 @@ internal sealed class AdmissionActor(NodeSettings settings, NodePorts ports, Adm
 {
     private readonly OriginSettings _settings = settings.Origin;
     private readonly Queue<TransactionGroup> _waitingForLock = new();
+    private readonly SignatureQueue<Unchecked> _unchecked = new(settings.Origin.VerifyParallelism);
     private bool _isLocked;
 
     /// <summary>By default, the network has no versions.</summary>
     public VersionWait Version { get; init; } = new(_ => true);
 
     // The groups that are being checked; null if they may overtake each other. The mempool bounds them.
-    private readonly Turns<SignaturesChecked>? _turns = settings.Origin.KeepsOrder ? new() : null;
+    private readonly Turns<Checked>? _turns = settings.Origin.KeepsOrder ? new() : null;
 
     /// <inheritdoc/>
     protected override void OnReceive(object message)
@@ -40,7 +41,9 @@ internal sealed class AdmissionActor(NodeSettings settings, NodePorts ports, Adm
                 Check(received.Group, received.Turn);
                 break;
             case SignaturesChecked done:
-                OnChecked(done);
+                Array.ForEach(done.Submissions, OnChecked);
+                _unchecked.Finish(done.QueueThreads);
+                CheckWaiting();
                 break;
             case LockReleased released:
                 _isLocked = false;
@@ -118,28 +121,69 @@ internal sealed class AdmissionActor(NodeSettings settings, NodePorts ports, Adm
 
     private void Check(TransactionGroup admitted, long turn)
     {
-        int taken = admitted.Count;
-        long bytes = BytesOf(admitted);
         bool verifies = _settings.Signed && !admitted.IsVerified;
-        SignatureCheck? check = verifies && !admitted.Content.IsEmpty && ports.Signatures is { } verifier
-            ? new SignatureCheck(admitted.Content, taken, (int)_settings.TransactionBytes, verifier)
-            : null;
         // With a real signature check, transactions count as admitted only once they are found valid.
-        if (check is null)
-            ports.Probe.On(new Admitted(settings.Self, taken));
-        var job = new ComputeJob(ComputeKind.VerifySignatures, taken, bytes, _settings.VerifyParallelism, check is null ? null : check.Run)
-        {
-            IsAdmission = true,
-        };
+        if (!verifies || !IsReallyChecked(admitted))
+            ports.Probe.On(new Admitted(settings.Self, admitted.Count));
         if (!verifies)
-            OnChecked(new SignaturesChecked(admitted, null, turn));
-        else if (check is null && !_settings.HasSerialSection && _turns is null)
-            ports.Compute.Run(job, batching, admitted); // Nothing is left to decide here.
+        {
+            OnChecked(new Checked(admitted, null, turn));
+        }
+        else if (_settings.GainsFromSignatureGroups && ports.GroupRule.AppliesToAdmission)
+        {
+            _unchecked.Add(new Unchecked(admitted, turn), admitted.Count);
+            CheckWaiting();
+        }
         else
-            ports.Compute.Run(job, Self, new SignaturesChecked(admitted, check, turn));
+        {
+            CheckAtOnce(new Unchecked(admitted, turn));
+        }
     }
 
-    private void OnChecked(SignaturesChecked done)
+    private bool IsReallyChecked(TransactionGroup group) => !group.Content.IsEmpty && ports.Signatures is not null;
+
+    /// <summary>Where company saves nothing, all cores share each submission.</summary>
+    private void CheckAtOnce(Unchecked submission)
+    {
+        (ComputeJob job, Checked[] results) = JobFor([submission], _settings.VerifyParallelism);
+        if (job.Work is null && !_settings.HasSerialSection && _turns is null)
+            ports.Compute.Run(job, batching, submission.Group); // Nothing is left to decide here.
+        else
+            ports.Compute.Run(job, Self, new SignaturesChecked(results, QueueThreads: 0));
+    }
+
+    private void CheckWaiting()
+    {
+        while (_unchecked.Take() is var (submissions, threads))
+        {
+            (ComputeJob job, Checked[] results) = JobFor(submissions, threads);
+            ports.Compute.Run(job with { ChecksInGroups = true }, Self, new SignaturesChecked(results, threads));
+        }
+    }
+
+    private (ComputeJob Job, Checked[] Results) JobFor(IReadOnlyList<Unchecked> submissions, int threads)
+    {
+        SignatureCheck? check = null;
+        var results = new Checked[submissions.Count];
+        long signatures = 0, bytes = 0;
+        for (int i = 0; i < results.Length; i++)
+        {
+            (TransactionGroup group, long turn) = submissions[i];
+            SignatureCheck.Verdicts? verdicts = null;
+            if (IsReallyChecked(group))
+            {
+                check ??= new SignatureCheck(ports.Signatures!, (int)_settings.TransactionBytes, ports.GroupRule.AppliesToAdmission);
+                verdicts = check.Add(group.Content, group.Count);
+            }
+            results[i] = new Checked(group, verdicts, turn);
+            signatures += group.Count;
+            bytes += BytesOf(group);
+        }
+        Action<int, int>? work = check is null ? null : check.Run;
+        return (new ComputeJob(ComputeKind.VerifySignatures, signatures, bytes, threads, work) { IsAdmission = true }, results);
+    }
+
+    private void OnChecked(Checked done)
     {
         if (_turns is null)
             Forward(done);
@@ -148,9 +192,9 @@ internal sealed class AdmissionActor(NodeSettings settings, NodePorts ports, Adm
             Forward(next);
     }
 
-    private void Forward(SignaturesChecked done)
+    private void Forward(Checked done)
     {
-        if (done.Check is not { } check)
+        if (done.Verdicts is not { } check)
         {
             Forward(done.Group);
             return;
@@ -203,7 +247,11 @@ internal sealed class AdmissionActor(NodeSettings settings, NodePorts ports, Adm
 
     private sealed record LockReleased(TransactionGroup Group);
 
-    private sealed record SignaturesChecked(TransactionGroup Group, SignatureCheck? Check, long Turn);
+    private readonly record struct Unchecked(TransactionGroup Group, long Turn);
+
+    private sealed record Checked(TransactionGroup Group, SignatureCheck.Verdicts? Verdicts, long Turn);
+
+    private sealed record SignaturesChecked(Checked[] Submissions, int QueueThreads);
 }
 
 /// <summary>Submits client transactions.</summary>

@@ -91,23 +91,22 @@ public sealed class NetworkAgreement : IChore
     public bool AllowsCalls => Uses(_versionForCalls);
 
     /// <summary>Whether all nodes have promised to check digests that are BLAKE3 hashes.</summary>
-    internal bool AllowsBlake3
+    internal bool AllowsBlake3 => Uses(PeerVersions.WithBlake3);
+
+    /// <summary>The protocol version that the network uses.</summary>
+    internal int StateVersion
     {
         get
         {
             lock (_gate)
-                return _stored.State >= PeerVersions.WithBlake3;
+                return _stored.State;
         }
     }
 
     private int Newest => _settings.Peers.NewestVersion;
 
     /// <summary>Whether the network uses at least this protocol version.</summary>
-    internal bool Uses(int version)
-    {
-        lock (_gate)
-            return _stored.State >= version;
-    }
+    internal bool Uses(int version) => StateVersion >= version;
 
     /// <inheritdoc cref="AgreementRules.LaneUp"/>
     public void LaneUp(NodeId peer, int version) => Change(() =>

@@ -173,14 +173,20 @@ internal sealed class OrderingShell
 
     private void CheckSignaturesOf(HeldBody held)
     {
+        (BatchReference batch, OriginSettings origin) = (held.Reference, _settings.Origin);
+        bool usesGroupRule = _ports.GroupRule.AppliesToBatches;
         SignatureCheck? check = held.Body.IsMaterialised && _ports.Signatures is { } verifier
-            ? new SignatureCheck(held.Body.Payload.Content, held.Body.Reference.Count, (int)_settings.Origin.TransactionBytes, verifier)
+            ? new SignatureCheck(verifier, (int)origin.TransactionBytes, usesGroupRule)
             : null;
+        SignatureCheck.Verdicts? verdicts = check?.Add(held.Body.Payload.Content, batch.Count);
+        bool inGroups = usesGroupRule && origin.GainsFromSignatureGroups;
+        int threads = inGroups ? SignatureGroups.ThreadsFor(batch.Count, origin.VerifyParallelism) : origin.VerifyParallelism;
         _ports.Compute.Run(
-            new ComputeJob(
-                ComputeKind.VerifySignatures, held.Reference.Count, held.Reference.Bytes, _settings.Origin.VerifyParallelism,
-                check is null ? null : check.Run),
-            _self, new Continuation(() => _ordering.BodyChecked(held, check?.AllValid ?? true, Now)));
+            new ComputeJob(ComputeKind.VerifySignatures, batch.Count, batch.Bytes, threads, check is null ? null : check.Run)
+            {
+                ChecksInGroups = inGroups,
+            },
+            _self, new Continuation(() => _ordering.BodyChecked(held, verdicts?.AllValid ?? true, Now)));
     }
 
     private void Fetch(BatchReference reference) => Read(reference, body => _ordering.BodyFetched(reference, body, Now));

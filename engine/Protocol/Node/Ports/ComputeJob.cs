@@ -18,6 +18,9 @@ public readonly record struct ComputeJob(ComputeKind Kind, long Items, long Byte
     /// its own.</summary>
     public bool IsAdmission { get; init; }
 
+    /// <summary>Whether each of its parts checks its signatures in groups.</summary>
+    public bool ChecksInGroups { get; init; }
+
     /// <summary>The batch that it applies; null for other work. Such work has one part, which takes further threads as it needs
     /// them.</summary>
     public BatchBody? Batch { get; init; }

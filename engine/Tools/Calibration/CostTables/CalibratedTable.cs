@@ -1,4 +1,5 @@
 using System.Globalization;
+using Aurigraph.Calibration.Probes;
 using Aurigraph.Measurement;
 using Aurigraph.Scenarios.Costs;
 using Aurigraph.Units;
@@ -38,8 +39,12 @@ public static class CalibratedTable
             MachineSpeed = result.Speed is null ? null : Rounded(result.Speed.Median),
             MachineSpeedSpread = result.Speed is null ? null : Rounded(result.Speed.Spread),
             Application = result.Application,
-            Costs = [.. reference.Costs.Select(cost => result.Costs.FirstOrDefault(m => m.Key == cost.Key) is { } measured
-                ? Statement(measured) : Unmeasured(cost))],
+            Costs =
+            [
+                .. reference.Costs.Select(cost => result.Costs.FirstOrDefault(m => m.Key == cost.Key) is { } measured
+                    ? Statement(measured) : Unmeasured(cost)),
+                .. result.Costs.Where(m => m.Key == VerifyGroupSpeedupProbe.Name).Select(Statement), // The reference table has none.
+            ],
         };
     }
 

@@ -15,7 +15,7 @@ internal sealed class ProbeSet : IDisposable
     /// <summary>Probes that run in turn with the reference kernel.</summary>
     public IReadOnlyList<ICostProbe> Processor { get; private set; } = [];
 
-    /// <summary>Probes of disk, log and state store, which run one after the other.</summary>
+    /// <summary>Probes of disk, log and state store, and of ratios, which run one after the other without that kernel.</summary>
     public IReadOnlyList<ICostProbe> Disk { get; private set; } = [];
 
     /// <summary>Prepares all probes.</summary>
@@ -30,7 +30,8 @@ internal sealed class ProbeSet : IDisposable
             // Start with the disk, so that a folder that cannot be written fails at once.
             ICostProbe[] disk = [.. probes.OnDisk(folder)];
             StoreReads reads = probes.Add(new StoreReads(folder));
-            probes.Disk = [.. disk, new StoreMissCpuProbe(reads), new StoreCompressionRatioProbe(reads)];
+            VerifyGroupSpeedupProbe groups = probes.Add(new VerifyGroupSpeedupProbe());
+            probes.Disk = [.. disk, new StoreMissCpuProbe(reads), new StoreCompressionRatioProbe(reads), groups];
             probes.Processor = [.. probes.OnProcessor(), new StoreReadCpuProbe(reads)];
             return probes;
         }

@@ -251,6 +251,7 @@ internal sealed class DrawnSettings(Swarm swarm, Outline outline)
         }
         swarm.Sometimes("machine.coreSpeed", 0.5, 4);
         swarm.Sometimes("machine.cryptoSpeed", 0.25, 4);
+        swarm.Sometimes("costs.verifyGroupSpeedup", 2, 7);
         swarm.Sometimes("costs.diskSyncLatency", "100us", "2ms", "5ms");
         swarm.Sometimes("costs.diskBandwidth", "500MB/s", "8GB/s");
         swarm.Sometimes("costs.diskReadBandwidth", "500MB/s", "8GB/s");

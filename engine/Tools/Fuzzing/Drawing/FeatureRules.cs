@@ -27,7 +27,7 @@ internal static class FeatureRules
         (WholeCheckpoints, [BalancesOnDisk]),
         (ValidatorsAdmit, [SlimNodesAdmit]),
 
-        // An application makes the whole load, and needs the newest protocol version.
+        // An application makes the whole load, and needs a recent protocol version.
         (OwnApplication, [Calls, OlderVersion]),
         (MixRecords, [OlderVersion]),
 

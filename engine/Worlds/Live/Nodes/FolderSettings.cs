@@ -11,12 +11,15 @@ internal static class FolderSettings
     /// <summary>Returns the settings of a scenario.</summary>
     public static LedgerSettings Of(ExperimentDefinition experiment) => LedgerSetup.FolderOf(experiment) with
     {
-        IsSigned = experiment.Crypto.Scheme == SignatureScheme.None ? null : transaction => IsSigned(experiment, transaction.Span),
+        IsSigned = experiment.Crypto.Scheme == SignatureScheme.None ? null : transaction => IsSigned(experiment, transaction),
     };
 
-    private static bool IsSigned(ExperimentDefinition experiment, ReadOnlySpan<byte> transaction)
+    /// <summary>The rule for groups accepts what any protocol version has admitted.</summary>
+    private static bool IsSigned(ExperimentDefinition experiment, ReadOnlyMemory<byte> transaction)
     {
         using var keys = new AccountKeys(experiment.Crypto.Scheme, experiment.Seed);
-        return new TransferVerifier(keys).Verify(transaction);
+        bool isValid = false;
+        new TransferVerifier(keys).VerifyTogether([transaction], new Span<bool>(ref isValid));
+        return isValid;
     }
 }

@@ -6,6 +6,7 @@ using Aurigraph.Live.Network.Packing;
 using Aurigraph.Live.Network.Shaping;
 using Aurigraph.Live.Threads;
 using Aurigraph.Live.Time;
+using Aurigraph.Live.Transactions;
 using Aurigraph.NetworkModels;
 using Aurigraph.Node;
 using Aurigraph.Node.Batches;
@@ -42,7 +43,11 @@ internal sealed partial class LiveNode
                 RetainedEntries = _shared.Budget.RetainedEntries,
                 EntriesForLaggards = _shared.Budget.LogEntries,
             },
-            Origin = settings.Origin with { BatchBytes = ByteCount.Min(settings.Origin.BatchBytes, ProcessBudget.BatchBytes(experiment)) },
+            Origin = settings.Origin with
+            {
+                BatchBytes = ByteCount.Min(settings.Origin.BatchBytes, ProcessBudget.BatchBytes(experiment)),
+                GainsFromSignatureGroups = TransferVerifier.GainsFromGroups(experiment.Crypto.Scheme),
+            },
             StateBuffer = ByteCount.Min(settings.StateBuffer, _shared.Budget.StateBuffer),
             KeptOutcomes = _shared.Budget.KeptOutcomes,
         };

@@ -261,8 +261,8 @@ internal sealed partial class LiveNode : IAsyncDisposable
         var counters = new NodeCounters(meter, peers, memory, network, storage, _shared.Membership.View, Id, new(_faults?.Disk), container);
         if (journal is not null)
             _opened.OnClose(_shared.Usage!.Add(Id, journal, counters, loop));
-        SingleSubmissions? submissions =
-            entrance is null ? null : new SingleSubmissions(entrance, StatusesOf(settings, services), _shared.Verifier, loop.PostAt);
+        SingleSubmissions? submissions = entrance is null ? null
+            : new(entrance, StatusesOf(settings, services), _shared.Verifier, loop.PostAt) { AdmitsByGroupRule = entry.AdmitsByGroupRule };
         _opened.Add(services).Start(feed, submissions?.Statuses, agreement.Ledger, peers.Calls);
         var view = new NodeView(Identity(experiment, addresses, settings), counters, Id, submissions, _options.DataFolder(Id))
         {

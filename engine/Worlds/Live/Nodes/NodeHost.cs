@@ -130,6 +130,8 @@ public sealed class NodeHost(NodeHostOptions options) : IAsyncDisposable
 
     private Task PractiseAsync(NodeId[] nodes, ProcessBudget budget, AccountKeys? keys, CancellationToken limit)
     {
+        if (keys is not null)
+            new TransferVerifier(keys).Practise();
         bool servesClients = nodes.Any(node => node.Role == options.Experiment.Workload.SubmitTo);
         if (!servesClients || budget.Limit - budget.Least < PracticeLoad.Memory)
             return Task.CompletedTask;

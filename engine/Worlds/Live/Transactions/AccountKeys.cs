@@ -48,6 +48,9 @@ public sealed class AccountKeys : IDisposable
     public bool Verify(long account, ReadOnlySpan<byte> transaction) =>
         _verifying[(int)((ulong)account % KeyCount)].Verify(transaction[..^Scheme.SignatureSize], transaction[^Scheme.SignatureSize..]);
 
+    /// <summary>The encoded public key of an account.</summary>
+    internal ReadOnlyMemory<byte> PublicKeyOf(long account) => _signing[(int)((ulong)account % KeyCount)].PublicKey;
+
     /// <inheritdoc/>
     public void Dispose()
     {

@@ -1,3 +1,6 @@
+using System.Buffers;
+using Aurigraph.Experiment;
+using Aurigraph.Live.Crypto.Edwards;
 using Aurigraph.Node.Ports;
 using Aurigraph.Node.Transactions;
 
@@ -6,6 +9,41 @@ namespace Aurigraph.Live.Transactions;
 /// <summary>Verifies the signature of a transfer with the key of its payer.</summary>
 public sealed class TransferVerifier(AccountKeys keys) : ITransactionVerifier
 {
+    /// <summary>Whether this processor checks signatures of a scheme faster in a group than one by one.</summary>
+    public static bool GainsFromGroups(SignatureScheme scheme) => scheme == SignatureScheme.Ed25519 && Lanes.AreFast;
+
     /// <inheritdoc/>
     public bool Verify(ReadOnlySpan<byte> transaction) => keys.Verify(Transfer.Read(transaction).From, transaction);
+
+    /// <inheritdoc/>
+    public void VerifyTogether(ReadOnlySpan<ReadOnlyMemory<byte>> transactions, Span<bool> areValid)
+    {
+        if (keys.Scheme.Scheme != SignatureScheme.Ed25519)
+        {
+            for (int i = 0; i < transactions.Length; i++)
+                areValid[i] = Verify(transactions[i].Span);
+            return;
+        }
+        SignedMessage[] rented = ArrayPool<SignedMessage>.Shared.Rent(transactions.Length);
+        Span<SignedMessage> messages = rented.AsSpan(0, transactions.Length);
+        for (int i = 0; i < transactions.Length; i++)
+            messages[i] = Split(transactions[i]);
+        Ed25519Verifier.OfThread.Verify(messages, areValid);
+        messages.Clear(); // Or the pool would keep the transactions alive.
+        ArrayPool<SignedMessage>.Shared.Return(rented);
+    }
+
+    /// <summary>Checks a small group, so that no client waits while that code is compiled.</summary>
+    internal void Practise()
+    {
+        if (!GainsFromGroups(keys.Scheme.Scheme))
+            return;
+        byte[] transaction = new byte[Transfer.MinSize + SignatureGroup.SignatureSize];
+        keys.Sign(0, transaction);
+        VerifyTogether([transaction, transaction], stackalloc bool[2]);
+    }
+
+    private SignedMessage Split(ReadOnlyMemory<byte> transaction) => new(
+        keys.PublicKeyOf(Transfer.Read(transaction.Span).From),
+        transaction[..^SignatureGroup.SignatureSize], transaction[^SignatureGroup.SignatureSize..]);
 }

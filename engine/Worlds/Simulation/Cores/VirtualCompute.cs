@@ -169,7 +169,7 @@ internal sealed class VirtualCompute(
         switch (job.Kind)
         {
             case ComputeKind.VerifySignatures:
-                meter.Count(Operation.VerifySignature, job.Items);
+                meter.Count(Operation.VerifySignature, SingleChecksOf(job));
                 return 0;
             case ComputeKind.ReceiveRequests:
                 meter.Count(Operation.RequestPerTransaction, job.Items);
@@ -193,11 +193,15 @@ internal sealed class VirtualCompute(
         times[NodeWork.KindOf(job.Kind)] += cost.Nanoseconds - contracts;
     }
 
+    /// <summary>How many checks of single signatures cost as much as a job's.</summary>
+    private double SingleChecksOf(in ComputeJob job) =>
+        job.ChecksInGroups ? job.Items * costs.VerifyShareAmong((double)job.Items / job.PartsMax) : job.Items;
+
     private Duration CostOf(in ComputeJob job)
     {
         double nanoseconds = job.Kind switch
         {
-            ComputeKind.VerifySignatures => costs.VerifySignatureNs * job.Items,
+            ComputeKind.VerifySignatures => costs.VerifySignatureNs * SingleChecksOf(job),
             ComputeKind.ReceiveRequests => costs.RequestPerTransactionNs * job.Items,
             ComputeKind.SerialSection => costs.SerialNs(copies) * job.Items,
             ComputeKind.CloseBatch => (costs.BatchPerTransactionNs * job.Items) + costs.HashConstantNs + (costs.HashPerByteNs * job.Bytes),

@@ -114,10 +114,19 @@ internal sealed class DrawnTransactions(ExperimentDefinition experiment, SeededG
         Transfer transfer = Changed(regular, kind);
         byte[] transaction = Encoded(transfer);
         if (kind == Irregularity.Forged && _mayForge)
-            MarkedSignatures.Forge(transaction);
+            Forge(transaction, regular.From);
         if (kind != Irregularity.Invalid)
             Remember(_earlier, transfer);
         return transaction;
+    }
+
+    /// <summary>Where nodes may have different releases, every second payer sends signatures that only the newer one accepts.</summary>
+    private void Forge(byte[] transaction, long payer)
+    {
+        if (experiment is { Crypto.Scheme: SignatureScheme.Ed25519, Live.ProtocolVersion: not null } && long.IsOddInteger(payer))
+            MarkedSignatures.Dispute(transaction);
+        else
+            MarkedSignatures.Forge(transaction);
     }
 
     /// <summary>Returns null if a plain transfer has no room for code.</summary>
@@ -167,7 +176,7 @@ internal sealed class DrawnTransactions(ExperimentDefinition experiment, SeededG
         ulong nonce = kind == Irregularity.NonceReused ? Transfer.Read(earlier).Nonce : NextNonce(mix.Drawn.Signer, step);
         byte[] transaction = rude?.Replace(mix.Drawn, nonce) ?? Encoded(mix, nonce);
         if (kind == Irregularity.Forged && _mayForge)
-            MarkedSignatures.Forge(transaction);
+            Forge(transaction, payer);
         Remember(_earlierOfMix, transaction);
         return transaction;
     }

@@ -232,6 +232,8 @@ internal sealed class LedgerAudit(SimulatedWorld world, Action<string?> note, Ap
         {
             if (Experiment.Crypto.Scheme != SignatureScheme.None && MarkedSignatures.IsForged(transaction.Span))
                 note($"{Property}: entry {index} has a transaction with a forged signature");
+            if (Experiment.Crypto.Scheme != SignatureScheme.None && MarkedSignatures.IsDisputed(transaction.Span))
+                RequireVersion(index, OlderReleases.WithDisputedSignatures);
             RequireVersion(index, OlderReleases.VersionFor(transaction.Span));
             (long, long)? earlier = _plain.EarlierOf(transaction.Span);
             results.Add(new PlainResult(_plain.Execute(new CallPlace(index.Value, results.Count), transaction.Span), earlier));

@@ -18,6 +18,9 @@ internal static class OlderReleases
     /// <summary>The version that the entry which begins ledger version 3 needs.</summary>
     public const int WithLedgerSwitch = 5;
 
+    /// <summary>The version that a signature needs which only the rule for groups accepts.</summary>
+    public const int WithDisputedSignatures = 8;
+
     /// <summary>The version that a message needs.</summary>
     public static int VersionFor(NetworkMessage message) => message switch
     {

@@ -140,10 +140,12 @@ internal sealed record PairedRun(ReferenceRun Live, CountedRun Counted)
             return AsCommitted(counts);
         // Every node applies every transaction, but only one business node checks it.
         double checks = role.Key == NodeRole.Business ? applied / role.Count() : applied;
+        // Groups wait in the node until a thread is free, and count as fewer checks than they have signatures.
+        bool hasGroups = Counted.Experiment.AdmitsInGroups();
         CostCounts all = Counted.InWindow(role);
         return AsCommitted(counts).Changed((cost, count) =>
             cost == CostKey.ApplyPerTransaction ? ShareOf(cost) * applied
-            : cost == CostKey.VerifySignature ? ShareOf(cost) * checks
+            : cost == CostKey.VerifySignature && !hasGroups ? ShareOf(cost) * checks
             : count);
 
         double ShareOf(CostKey cost) => counts[cost] / Math.Max(1, all[cost]);
