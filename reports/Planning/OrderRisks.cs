@@ -56,6 +56,11 @@ internal static class OrderRisks
             yield return "You allowed cores that only burst. The design assumes their full speed all day.";
         if (rules.Machines?.Allowed.Contains(MachineTrait.Arm) == true)
             yield return "You allowed Arm machines, but the costs were measured on x86-64.";
+        if (rules.Machines?.Allowed.Contains(MachineTrait.Arm) == true && design.Experiment.ChecksInGroups())
+        {
+            yield return "Arm processors check signatures one by one, which takes several times the cores of this design. "
+                + "For them, plan again with `--set costs.verifyGroupSpeedup=1`.";
+        }
         if (rules is { Survive: LossUnit.Host, Machines.Volumes.Count: > 0 } && !deployment.HasBorders())
             yield return $"Two rented machines may share one server. Start them in {Placement(deployment)}, so that they fail separately.";
         bool lacksDisk = lines

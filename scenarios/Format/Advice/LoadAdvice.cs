@@ -76,7 +76,7 @@ internal static class LoadAdvice
             return;
         Container tightest = experiment.Deployment.Containers.Where(c => c.Role == NodeRole.Validator)
             .MinBy(c => (double)c.Cores / Checks(experiment, c))!;
-        double inFullGroups = experiment.Costs.VerifySignatureNs / experiment.Costs.VerifyGroupSpeedup;
+        double inFullGroups = experiment.CheckNsAmong(SignatureGroups.SizeMax, threadsMax: 1);
         double everywhere = peak * inFullGroups / 1e9 * Checks(experiment, tightest);
         warnings.When(everywhere > tightest.Cores, "crypto.more-than-validator-cores",
             $"Checking {Counted(peak, "signature")} per second in {tightest.Id} takes {Counted(everywhere, "core")}; " +

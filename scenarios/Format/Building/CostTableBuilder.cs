@@ -55,7 +55,7 @@ internal static class CostTableBuilder
             CompressPerByteNs = Ns(CostKeys.CompressPerByte),
             DecompressPerByteNs = Ns(CostKeys.DecompressPerByte),
             VerifySignatureNs = VerifyCost(table, scheme)!.Value,
-            VerifyGroupSpeedup = HasGroups(scheme, protocolVersion) ? table.GetOr(CostKeys.VerifyGroupSpeedup, 1) : 1,
+            VerifyGroupSpeedup = table.GetOr(CostKeys.VerifyGroupSpeedup, 1),
             HashConstantNs = Ns(CostKeys.HashConstant),
             HashPerByteNs = HashPerByteNs(table, protocolVersion),
             BatchPerTransactionNs = Ns(CostKeys.BatchPerTransaction),
@@ -84,9 +84,6 @@ internal static class CostTableBuilder
         CostTable ofTarget = costs.OnCoresOfSpeed(machine.Get(NodeKeys.CoreSpeed), machine.Get(NodeKeys.CryptoSpeed));
         return WithStatements(ofTarget, table, machine.Get(NodeKeys.Uncertainty), scheme);
     }
-
-    private static bool HasGroups(SignatureScheme scheme, int? protocolVersion) =>
-        scheme == SignatureScheme.Ed25519 && protocolVersion is null or >= ProtocolVersions.WithSignatureGroups;
 
     /// <summary>Older protocol versions hash with SHA-256. If a table has timed BLAKE3, only its kernel has the time of that.</summary>
     private static double HashPerByteNs(KeyValues table, int? protocolVersion)

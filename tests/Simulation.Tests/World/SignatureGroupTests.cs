@@ -65,7 +65,7 @@ public sealed class SignatureGroupTests
         IEnumerable<string> upgrades =
             order.Split(' ').Select((node, i) => $"{{ at: {300 + (200 * i)}ms, crash: {node}, restartAfter: 10ms, upgrade: true }}");
 
-        CheckedRun run = SimulationRun.Examine(Given.Experiment(Network + $$"""
+        CheckedRun run = SimulationRun.Examine(Given.Experiment(Network + Groups + $$"""
             crypto: { verify: every-validator }
             workload: { accounts: { count: 100 }, stages: [ { rate: 400/s, for: rest } ] }
             simulation: { detail: full, closing: true, irregular: 0.6, segmentSize: 64KB }

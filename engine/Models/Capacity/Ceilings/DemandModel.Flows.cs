@@ -78,7 +78,8 @@ internal sealed partial class DemandModel
         };
         demand.Allocated[container] += batches * checks * transactions * _experiment.Crypto.CheckAllocation.Bytes;
         int threads = Math.Min(_containers[container].WholeCores, _containers[container].Threads);
-        Compute(demand, container, Work.Verification, batches * checks, transactions * _costs.CheckNsAmong(transactions, threads), threads);
+        double ofBatch = transactions * _experiment.CheckNsAmong(transactions, threads);
+        Compute(demand, container, Work.Verification, batches * checks, ofBatch, threads);
         if (!ThroughLeader)
             Log(demand, container, batches * validators * (WireSizes.RecordHeader + WireSizes.Reference + body));
     }

@@ -103,14 +103,14 @@ internal sealed class LatencyFloorModel
     {
         if (_experiment.Crypto.Scheme == SignatureScheme.None || _experiment.Crypto.Verify == VerifyAt.Ingress)
             return 0;
-        return CheckNs(_origin.BatchTransactions, _layout.Containers[_layout.Leader], inGroups: _costs.VerifyGroupSpeedup > 1) / 1e9;
+        return CheckNs(_origin.BatchTransactions, _layout.Containers[_layout.Leader], _experiment.ChecksInGroups()) / 1e9;
     }
 
     /// <summary>How long an idle container takes to check some signatures.</summary>
     private double CheckNs(double signatures, Container container, bool inGroups)
     {
         int threads = Math.Min(container.WholeCores, container.Threads);
-        double job = signatures * (inGroups ? _costs.CheckNsAmong(signatures, threads) : _costs.VerifySignatureNs);
+        double job = signatures * (inGroups ? _experiment.CheckNsAmong(signatures, threads) : _costs.VerifySignatureNs);
         return job / Pieces(job, container, inGroups ? SignatureGroups.ThreadsFor(signatures, threads) : threads);
     }
 

@@ -92,7 +92,7 @@ internal sealed partial class ResourceList
         {
             int c = Scarcest(containers, x => d.Cores(x, Work.Verification, true) / CoresOf(d, x));
             double checks = d.Cores(c, Work.Verification, true) * 1e9 / d.Tps / _experiment.Costs.VerifySignatureNs;
-            string unit = _experiment.Costs.VerifyGroupSpeedup > 1 ? "single checks' worth" : "checks";
+            string unit = _experiment.ChecksInGroups() ? "single checks' worth" : "checks";
             return $"{CoresText(d, c)} / ({Figures.Number(checks)} {unit} per transaction x "
                 + $"{Time(_experiment.Costs.VerifySignatureNs)})";
         },

@@ -51,8 +51,8 @@ public sealed partial record CostTable
     /// <summary>CPU time of verifying the signature of a transaction, nanoseconds.</summary>
     public required double VerifySignatureNs { get; init; }
 
-    /// <summary>How many times as fast a signature is checked in a full group as by itself; at least 1. With 1, no groups are
-    /// formed.</summary>
+    /// <summary>How many times as fast an Ed25519 signature is checked in a full group as by itself; at least 1.
+    /// <see cref="SignatureCosts"/> says where it applies.</summary>
     public double VerifyGroupSpeedup { get; init; } = 1;
 
     /// <summary>The CPU time of a signature that one thread checks together with others, as a share of <see cref="VerifySignatureNs"/>.

@@ -2,21 +2,32 @@ using Aurigraph.Units;
 
 namespace Aurigraph.Experiment;
 
-/// <summary>The CPU time of a signature at each place where it is checked, for formulas. All times are nanoseconds.</summary>
+/// <summary>Says where the nodes of an experiment check signatures in groups, and what a signature then costs, in nanoseconds.</summary>
 public static class SignatureCosts
 {
-    /// <summary>Whether the admitting nodes check signatures in groups. A single request is checked by itself.</summary>
+    /// <summary>Whether groups save time, once the protocol version allows them.</summary>
+    public static bool GainsFromGroups(this ExperimentDefinition experiment) =>
+        experiment is { Crypto.Scheme: SignatureScheme.Ed25519, Costs.VerifyGroupSpeedup: > 1 };
+
+    /// <summary>Whether the nodes check groups from their start.</summary>
+    public static bool ChecksInGroups(this ExperimentDefinition experiment) =>
+        experiment.GainsFromGroups() && experiment.Live.ProtocolVersion is null or >= ProtocolVersions.WithSignatureGroups;
+
+    /// <summary>Whether the admitting nodes do so. A single request is checked by itself.</summary>
     public static bool AdmitsInGroups(this ExperimentDefinition experiment) =>
-        experiment.Costs.VerifyGroupSpeedup > 1 && !experiment.Workload.Protocol.Polls();
+        experiment.ChecksInGroups() && !experiment.Workload.Protocol.Polls();
 
     /// <summary>The time at an admitting node that has all the load it can take, so that its groups are full.</summary>
     public static double AdmissionCheckNs(this ExperimentDefinition experiment) =>
         experiment.Costs.VerifySignatureNs / (experiment.AdmitsInGroups() ? experiment.Costs.VerifyGroupSpeedup : 1);
 
     /// <summary>The time where a node divides some signatures among its threads, and no others join them.</summary>
-    /// <param name="costs">The costs.</param>
+    /// <param name="experiment">The experiment.</param>
     /// <param name="signatures">The signatures of one submission or batch.</param>
     /// <param name="threadsMax">The threads of the node; at least 1.</param>
-    public static double CheckNsAmong(this CostTable costs, double signatures, int threadsMax) =>
-        costs.VerifySignatureNs * costs.VerifyShareAmong(signatures / SignatureGroups.ThreadsFor(signatures, threadsMax));
+    public static double CheckNsAmong(this ExperimentDefinition experiment, double signatures, int threadsMax)
+    {
+        double together = signatures / SignatureGroups.ThreadsFor(signatures, threadsMax);
+        return experiment.Costs.VerifySignatureNs * (experiment.ChecksInGroups() ? experiment.Costs.VerifyShareAmong(together) : 1);
+    }
 }

@@ -3,8 +3,8 @@ using Aurigraph.Units;
 namespace Aurigraph.Node.Admission;
 
 /// <summary>Decides which waiting submissions have their signatures checked together, and by how many threads. A thread takes what is
-/// waiting and never waits for more, but a further thread begins only if a large group waits. So groups grow with the load, and a light
-/// load is not delayed. Pure.</summary>
+/// waiting and never waits for more, but a further thread begins only if a large group waits. So groups grow with the load, and an idle
+/// node begins at once. Pure.</summary>
 /// <typeparam name="T">A submission.</typeparam>
 /// <param name="threads">The most threads that check at once; at least 1.</param>
 internal sealed class SignatureQueue<T>(int threads)

@@ -1,6 +1,7 @@
 using Aurigraph.Calibration.Projection;
 using Aurigraph.Capacity.Ceilings;
 using Aurigraph.Experiment;
+using Aurigraph.Live.Transactions;
 using Aurigraph.NetworkModels;
 using Aurigraph.Scenarios;
 using Aurigraph.Scenarios.Costs;
@@ -19,6 +20,9 @@ public sealed class LiveDemand
 
     /// <summary>The model of demand needs some load; this is as good as none.</summary>
     private const double TpsMin = 1e-3;
+
+    /// <summary>What groups gain on the reference machine, rounded down. Its table lacks that figure.</summary>
+    private const double GroupSpeedup = 6;
 
     private readonly ExperimentDefinition _live;
 
@@ -61,7 +65,10 @@ public sealed class LiveDemand
     /// <summary>The experiment as a live run executes it: with quotas, its driver, and loopback unless the network is emulated.</summary>
     private static ExperimentDefinition OnReferenceMachine(ExperimentDefinition experiment) => experiment with
     {
-        Costs = ReferenceTable(experiment.Crypto.Scheme),
+        Costs = ReferenceTable(experiment.Crypto.Scheme) with
+        {
+            VerifyGroupSpeedup = TransferVerifier.GainsFromGroups(experiment.Crypto.Scheme) ? GroupSpeedup : 1,
+        },
         Deployment = experiment.Deployment with
         {
             Containers = [.. experiment.Deployment.Containers.Select(c => c with { CpuLimit = CpuLimit.Quota })],

@@ -64,6 +64,11 @@ public sealed class KneeConfirmation(ILedgerWorlds worlds, Func<double> machineS
         string pace = load.Slowdown > 1 ? Invariant($"{load.Slowdown} times slower") : "at full speed";
         say($"{scenario.Experiment.Name}: {NumberFormat.Plural(running.Experiment.Deployment.AllNodes.Count(), "real node")} run twice, "
             + $"{pace}. Their loads take {NumberFormat.Span(2 * load.RealTime.Seconds)}. The first load is an overload.");
+        if (OlderVersionFor(scenario.Experiment) is [var held])
+        {
+            say($"The cost table has no `verifyGroupSpeedup`, so the real nodes also check signatures one by one ({held}). "
+                + "To let them check groups, use a table from `calibrate`.");
+        }
         ConfirmingRun? overload = null;
         try
         {
@@ -183,9 +188,19 @@ public sealed class KneeConfirmation(ILedgerWorlds worlds, Func<double> machineS
         };
     }
 
+    /// <summary>Real nodes must do the work that the simulation charges. If they checked groups and it did not, the overload would
+    /// overload nothing, and the slowdown would leave them too little room.</summary>
+    private static string[] OlderVersionFor(ExperimentDefinition design)
+    {
+        ExperimentDefinition withGroups = design with { Costs = design.Costs with { VerifyGroupSpeedup = 2 } };
+        bool formsGroups = withGroups.AdmitsInGroups() || (withGroups.ChecksInGroups() && design.Crypto.Verify != VerifyAt.Ingress);
+        return formsGroups && !design.GainsFromGroups()
+            ? [Invariant($"live.protocolVersion={ProtocolVersions.WithSignatureGroups - 1}")] : [];
+    }
+
     private RunResult Measure(LoadedScenario scenario, ConfirmingLoad load)
     {
-        string[] overrides = [.. scenario.Overrides, .. load.Overrides];
+        string[] overrides = [.. scenario.Overrides, .. load.Overrides, .. OlderVersionFor(scenario.Experiment)];
         ScenarioReading reading = ScenarioReader.Read(scenario.File, overrides);
         if (!reading.IsValid)
             throw new PredictionException($"The scenario cannot run with a steady load: {reading.Errors[0].Message}");

@@ -6,6 +6,7 @@ using Aurigraph.Live.Network;
 using Aurigraph.Live.Nodes;
 using Aurigraph.Live.Nodes.Orders;
 using Aurigraph.Live.Time;
+using Aurigraph.Live.Transactions;
 using Aurigraph.Measurement;
 using Aurigraph.Storage.Faults;
 using Aurigraph.Storage.Machines;
@@ -163,8 +164,10 @@ public sealed class LocalHost : IRunHost
         if (children.Length > 0)
             await _driver.WarmUpAsync(_options.Log, cancellation).ConfigureAwait(false);
 
-        // Signing is cheaper than checking. So this is time enough for a load that nodes carry on cores which they share with the driver.
-        var patience = Duration.Max(Duration.FromSeconds(5), _experiment.LoadTime / 2);
+        // This is time enough for a load that nodes sustain on cores which they share with the driver. Signing takes about half as long
+        // as a single check, but twice as long as all the work for a transaction that is checked in a group.
+        double loadTimes = TransferVerifier.GainsFromGroups(_experiment.Crypto.Scheme) ? 2.5 : 0.5;
+        var patience = Duration.Max(Duration.FromSeconds(5), _experiment.LoadTime * loadTimes);
         if (_driver.Prepare(PreparedTransactions((double)own.Length / admitting.Length), patience) is { } shortage)
             _options.Log($"warning: {shortage}");
         if (_hardware is not null)

@@ -27,6 +27,7 @@ public sealed class Ed25519VerifierTests
                 verifier.Verify([valid, second], verdicts);
         }
 
+        Repeat(20, valid with { Signature = Enumerable.Repeat(byte.MaxValue, 64).ToArray() });
         Repeat(1, forged);
         Assert.True(verifier.TriesShortcuts);
         Repeat(9, forged);
@@ -35,6 +36,19 @@ public sealed class Ed25519VerifierTests
         Repeat(20, valid);
         Assert.True(verifier.TriesShortcuts);
         Assert.Equal([true, true], verdicts);
+    }
+
+    [Fact]
+    public void A_failure_leaves_no_verdict_behind_for_a_later_forgery()
+    {
+        SignedMessage valid = DrawnSignatures.Valid(new Random(1), 1)[0], forged = valid with { Message = new byte[1] };
+        Ed25519Verifier verifier = new();
+        bool[] verdicts = new bool[2];
+
+        Assert.ThrowsAny<ArgumentException>(() => verifier.Verify([valid, valid with { Key = new byte[1] }], verdicts));
+        verifier.Verify([forged, forged], verdicts);
+
+        Assert.Equal([false, false], verdicts);
     }
 
     [Theory]
@@ -46,6 +60,7 @@ public sealed class Ed25519VerifierTests
         using Process judge = Process.Start(new ProcessStartInfo("dotnet", ["exec", assembly, Command])
         {
             RedirectStandardOutput = true,
+            UseShellExecute = false,
             Environment = { [feature] = "0" },
         })!;
         try

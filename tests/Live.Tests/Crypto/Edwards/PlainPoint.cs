@@ -52,7 +52,7 @@ internal readonly record struct PlainPoint(BigInteger X, BigInteger Y, BigIntege
     public static PlainPoint? WithY(BigInteger y)
     {
         BigInteger square = Mod(((y * y) - 1) * Inverse((D * y * y) + 1));
-        BigInteger x = BigInteger.ModPow(square, (P + 3) / 8, P);
+        var x = BigInteger.ModPow(square, (P + 3) / 8, P);
         x = x * x % P == square ? x : x * BigInteger.ModPow(2, (P - 1) / 4, P) % P;
         return x * x % P == square ? new PlainPoint(x.IsEven ? x : P - x, y, 1) : null;
     }

@@ -26,10 +26,12 @@ internal sealed class Ed25519Verifier
     /// <summary>The verifier of the calling thread. It grows with the largest group, to about 700 KB.</summary>
     public static Ed25519Verifier OfThread => _ofThread ??= new Ed25519Verifier();
 
-    /// <summary>Whether few of the recent groups had an invalid signature.</summary>
+    /// <summary>Whether few of the recent groups had a wrong equation. A malformed signature is left out of a sum, and so
+    /// does not count.</summary>
     public bool TriesShortcuts => _failureShare <= FailureShareMax;
 
     /// <summary>Gives a verdict for each message.</summary>
+    /// <exception cref="ArgumentException">A key has the wrong size.</exception>
     public void Verify(ReadOnlySpan<SignedMessage> messages, Span<bool> areValid)
     {
         for (int left = SignatureGroups.GroupsOf(messages.Length), from = 0; from < messages.Length; left--)
@@ -49,22 +51,26 @@ internal sealed class Ed25519Verifier
         bool asksLibsodium = !Lanes.AreFast || (messages.Length == 1 && TriesShortcuts);
         for (int i = 0; i < messages.Length; i++)
             areValid[i] = asksLibsodium && LibsodiumAccepts(messages[i]);
-        if (areValid.Contains(false))
-            JudgeRest(messages, areValid, triesSum: TriesShortcuts && !asksLibsodium);
-        _failureShare += ((areValid.Contains(false) ? 1 : 0) - _failureShare) / RememberedGroups;
+        bool hadWrongEquation = areValid.Contains(false) && JudgeRest(messages, areValid, triesSum: TriesShortcuts && !asksLibsodium);
+        _failureShare += ((hadWrongEquation ? 1 : 0) - _failureShare) / RememberedGroups;
     }
 
-    private void JudgeRest(ReadOnlySpan<SignedMessage> messages, Span<bool> areValid, bool triesSum)
+    /// <summary>Judges the messages that are not accepted yet. Returns whether one of them had a wrong equation.</summary>
+    private bool JudgeRest(ReadOnlySpan<SignedMessage> messages, Span<bool> areValid, bool triesSum)
     {
-        if (_group is null || _group.Capacity < messages.Length)
-            _group = new SignatureGroup((int)BitOperations.RoundUpToPowerOf2((uint)messages.Length));
+        SignatureGroup group = _group is { } kept && kept.Capacity >= messages.Length
+            ? kept : new SignatureGroup((int)BitOperations.RoundUpToPowerOf2((uint)messages.Length));
+        // An exception would leave signatures in the group, and later ones would get their verdicts. So it is kept only if all goes well.
+        _group = null;
         for (int i = 0; i < messages.Length; i++)
         {
             if (!areValid[i])
-                _group.Add(messages[i].Key.Span, messages[i].Message.Span, messages[i].Signature.Span);
+                group.Add(messages[i].Key.Span, messages[i].Message.Span, messages[i].Signature.Span);
         }
-        ReadOnlySpan<bool> verdicts = _group.Verify(triesSum);
+        ReadOnlySpan<bool> verdicts = group.Verify(triesSum);
         for (int i = 0, next = 0; i < messages.Length; i++)
             areValid[i] = areValid[i] || verdicts[next++];
+        _group = group;
+        return group.HadWrongEquation;
     }
 }

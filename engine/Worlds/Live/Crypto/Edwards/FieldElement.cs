@@ -1,7 +1,12 @@
 using System.Buffers.Binary;
+using System.Diagnostics.CodeAnalysis;
 using System.Numerics;
 using System.Runtime.CompilerServices;
 using System.Runtime.InteropServices;
+
+// Only readonly members are called through `in`, so the compiler makes no hidden copies.
+[assembly: SuppressMessage("Roslynator", "RCS1242", Justification = "Elements and points are too large to copy, so they change in place.",
+    Scope = "namespaceanddescendants", Target = "~N:Aurigraph.Live.Crypto.Edwards")]
 
 namespace Aurigraph.Live.Crypto.Edwards;
 

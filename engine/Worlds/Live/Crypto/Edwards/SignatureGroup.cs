@@ -59,14 +59,19 @@ internal sealed class SignatureGroup
     /// <summary>How many sums have failed so far. Valid signatures never make one fail.</summary>
     public long FailedSums { get; private set; }
 
+    /// <summary>Whether the last <see cref="Verify"/> found a signature that was well formed but invalid.</summary>
+    public bool HadWrongEquation { get; private set; }
+
     private int BaseNumber => 2 * Capacity;
 
     /// <summary>Adds a signature to a group that is not full. A signature of another size is invalid.</summary>
     /// <param name="key">The public key, of <see cref="KeySize"/> bytes.</param>
     /// <param name="message">What was signed.</param>
     /// <param name="signature">The signature.</param>
+    /// <exception cref="ArgumentException">The key has another size.</exception>
     public void Add(ReadOnlySpan<byte> key, ReadOnlySpan<byte> message, ReadOnlySpan<byte> signature)
     {
+        ArgumentOutOfRangeException.ThrowIfNotEqual(key.Length, KeySize, nameof(key));
         int i = Count++;
         _isValid[i] = signature.Length == SignatureSize && Scalar.TryRead(signature[KeySize..], out _responses[i])
             && PointDecoder.IsAllowed(signature[..KeySize]) && PointDecoder.IsAllowed(key);
@@ -98,7 +103,7 @@ internal sealed class SignatureGroup
                 CheckEach(first);
         }
         ReadOnlySpan<bool> verdicts = _isValid.AsSpan(0, Count);
-        Count = 0;
+        (Count, HadWrongEquation) = (0, verdicts.Count(true) < candidates);
         return verdicts;
     }
 
