@@ -58,7 +58,8 @@ public static class IgnoredSettings
         new("live.jaeger", e => e.Live.Services.Jaeger is not null, "spans cost the nodes no CPU time, memory or traffic"),
         new("live.postgres", e => e.Live.Services.Postgres is not null, "the export costs its node no CPU time, memory, reads or traffic"),
         new("live.protocolVersion", e => e.Live.ProtocolVersion < ProtocolVersions.Newest && e.Simulation.Detail != SimulationDetail.Full,
-            "nodes have protocol versions only with `simulation.detail: full`, so the key changes at most some CPU costs"),
+            "nodes have protocol versions only with `simulation.detail: full`. The key only switches off groups of signatures, and below 7 "
+                + "also the cheaper hash"),
         new("live.redis", e => e.Live.Services.Redis is not null, "statuses cost the nodes no CPU time, memory or traffic"),
         new("storage.engine", e => e.Storage.Engine == StateEngine.LevelDb,
             "LevelDB has the CPU costs and merges of RocksDB. Free memory serves its reads, and each miss reads `storage.readAhead`"),

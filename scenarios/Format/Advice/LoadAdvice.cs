@@ -68,9 +68,13 @@ internal static class LoadAdvice
     {
         double needed = peak * experiment.AdmissionCheckNs() / 1e9;
         double cores = experiment.Deployment.CoresOf(admitting);
+        string groups = experiment.Costs.Software is null && experiment.OverstatesSignatures()
+            ? " A real node with AVX2 needs several times fewer, because it checks them in groups. Before you add cores, measure "
+                + $"`costs.verifyGroupSpeedup` with `{ProgramName.Text} calibrate`."
+            : "";
         warnings.When(needed > cores, "crypto.more-than-cores",
             $"Checking {Counted(peak, "signature")} per second takes {Counted(needed, "core")}; " +
-            $"the admitting containers have {Number(cores)}.");
+            $"the admitting containers have {Number(cores)}.{groups}");
         Store(experiment, peak, warnings);
         if (experiment.Crypto.Verify == VerifyAt.Ingress)
             return;
@@ -80,7 +84,7 @@ internal static class LoadAdvice
         double everywhere = peak * inFullGroups / 1e9 * Checks(experiment, tightest);
         warnings.When(everywhere > tightest.Cores, "crypto.more-than-validator-cores",
             $"Checking {Counted(peak, "signature")} per second in {tightest.Id} takes {Counted(everywhere, "core")}; " +
-            $"it has {tightest.Cores}.");
+            $"it has {tightest.Cores}.{groups}");
     }
 
     /// <summary>Warns if the validators cannot apply or store the load. The figures are the ceilings that `plan` and `capacity`

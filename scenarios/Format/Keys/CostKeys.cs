@@ -58,7 +58,7 @@ internal static class CostKeys
         new StatedOrGroupShape<double>(CpuCost, ByScheme),
         "CPU time per signature check: one value for `crypto.scheme`, or one per scheme.") { DefaultNote = FromBase };
     public static readonly Key<double> VerifyGroupSpeedup = new("verifyGroupSpeedup", Quantities.Number.Between(1, 100),
-        "How many times as fast an Ed25519 signature is checked in a full group as by itself. With 1, a simulated node forms no groups.")
+        "How many times as fast an Ed25519 signature is checked in a full group as by itself, from 1 (no groups) to 100.")
     {
         DefaultNote = "from `base`, else 1",
     };

@@ -17,6 +17,14 @@ public static class SignatureCosts
     public static bool AdmitsInGroups(this ExperimentDefinition experiment) =>
         experiment.ChecksInGroups() && !experiment.Workload.Protocol.Polls();
 
+    /// <summary>Whether real nodes with AVX2 would form groups, but the cost table charges every signature by itself.</summary>
+    public static bool OverstatesSignatures(this ExperimentDefinition experiment)
+    {
+        ExperimentDefinition real = experiment with { Costs = experiment.Costs with { VerifyGroupSpeedup = 2 } };
+        bool formsGroups = real.AdmitsInGroups() || (real.ChecksInGroups() && experiment.Crypto.Verify != VerifyAt.Ingress);
+        return formsGroups && !experiment.GainsFromGroups();
+    }
+
     /// <summary>The time at an admitting node that has all the load it can take, so that its groups are full.</summary>
     public static double AdmissionCheckNs(this ExperimentDefinition experiment) =>
         experiment.Costs.VerifySignatureNs / (experiment.AdmitsInGroups() ? experiment.Costs.VerifyGroupSpeedup : 1);

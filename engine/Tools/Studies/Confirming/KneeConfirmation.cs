@@ -190,13 +190,8 @@ public sealed class KneeConfirmation(ILedgerWorlds worlds, Func<double> machineS
 
     /// <summary>Real nodes must do the work that the simulation charges. If they checked groups and it did not, the overload would
     /// overload nothing, and the slowdown would leave them too little room.</summary>
-    private static string[] OlderVersionFor(ExperimentDefinition design)
-    {
-        ExperimentDefinition withGroups = design with { Costs = design.Costs with { VerifyGroupSpeedup = 2 } };
-        bool formsGroups = withGroups.AdmitsInGroups() || (withGroups.ChecksInGroups() && design.Crypto.Verify != VerifyAt.Ingress);
-        return formsGroups && !design.GainsFromGroups()
-            ? [Invariant($"live.protocolVersion={ProtocolVersions.WithSignatureGroups - 1}")] : [];
-    }
+    private static string[] OlderVersionFor(ExperimentDefinition design) =>
+        design.OverstatesSignatures() ? [Invariant($"live.protocolVersion={ProtocolVersions.WithSignatureGroups - 1}")] : [];
 
     private RunResult Measure(LoadedScenario scenario, ConfirmingLoad load)
     {
