@@ -40,14 +40,15 @@ internal sealed record ArchiveCatalog(SegmentNumbers Segments, long LastEnd, IRe
     /// <param name="log">The log; see <see cref="ArchiveFolders"/>.</param>
     /// <param name="folder">Its folder.</param>
     /// <param name="present">The segments there.</param>
+    /// <param name="expired">The last index that the retention has deleted; 0 if there is none.</param>
     /// <param name="notes">Receives a note if the file cannot be read.</param>
-    public static ArchiveCatalog Read(int log, StorePath folder, SegmentNumbers present, ICollection<RecoveryNote> notes)
+    public static ArchiveCatalog Read(int log, StorePath folder, SegmentNumbers present, long expired, ICollection<RecoveryNote> notes)
     {
         StorePath path = folder.Child(FileName);
         if (!path.IsFile)
             return Empty;
         if (Parse(log, path.ReadBytes()) is { } catalog)
-            return catalog.Fits(folder, present) ? catalog : Empty;
+            return catalog.Fits(folder, present, expired) ? catalog : Empty;
         notes.Add(new RecoveryNote(path, 0, "the catalog of the archive is damaged or of a later release, so all segments were read"));
         return Empty;
     }
@@ -153,8 +154,15 @@ internal sealed record ArchiveCatalog(SegmentNumbers Segments, long LastEnd, IRe
         ulong? Hash(long stored) => hasLinks ? (ulong)stored : null;
     }
 
-    /// <summary>A span without links cannot be cut where a segment is lost: only its records tell which batches are left.</summary>
-    private bool Fits(StorePath folder, SegmentNumbers present) =>
+    /// <summary>A span without links cannot be cut where a segment is lost: only its records tell which batches are left. What the
+    /// retention has deleted since the catalog was written is no loss, and must not cost the ages.</summary>
+    private static bool IsWhole(ArchiveSpan span, SegmentNumbers present, long expired)
+    {
+        long first = span.First <= expired ? Math.Max(span.Segment, present.First) : span.Segment;
+        return present.Within(first, span.LastSegment).Count > span.LastSegment - first;
+    }
+
+    private bool Fits(StorePath folder, SegmentNumbers present, long expired) =>
         present.Contains(Segments.Last) && FingerprintOf(folder, Segments.Last, LastEnd) == Fingerprint
-        && Spans.All(s => s.Before is not null || present.Within(s.Segment, s.LastSegment).Count > s.LastSegment - s.Segment);
+        && Spans.All(span => span.Before is not null || IsWhole(span, present, expired));
 }

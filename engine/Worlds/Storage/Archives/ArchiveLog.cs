@@ -45,7 +45,7 @@ internal sealed partial class ArchiveLog : IDisposable
         if (!_folder.IsFolder)
             return;
         var present = SegmentNumbers.In(_folder);
-        _catalog = ArchiveCatalog.Read(_number, _folder, present, notes);
+        _catalog = ArchiveCatalog.Read(_number, _folder, present, _extent.Expired, notes);
         if (_catalog.Spans is [.., var last])
         {
             _spans.Follow(last);
