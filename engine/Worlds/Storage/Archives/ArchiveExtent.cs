@@ -49,6 +49,10 @@ internal sealed class ArchiveExtent(ArchiveStart? start)
         lock (_lock)
         {
             _spans.Remove(KeyOf(span));
+            // After the loss of the newest segment, a start reads the one before it although the catalog describes it. So another span
+            // may begin with the same record, and may have grown since.
+            if (part is not null && _spans.GetValueOrDefault(KeyOf(part)) is { } longer && longer.Last > part.Last)
+                part = longer;
             if (part is not null)
                 _spans[KeyOf(part)] = part;
             if (_latest.GetValueOrDefault(span.Log) != span)
