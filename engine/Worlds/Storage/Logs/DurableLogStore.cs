@@ -44,7 +44,15 @@ internal sealed class DurableLogStore : ILogStore, IDisposable
         _log = SegmentLog.Open(folder, settings with { Base = ToBase }, counters, _contents, notes);
         _committedTo = _log.End;
         _writes = new LogWrites(_log, _contents, _gate);
-        _log.RemoveBefore(Math.Min(_contents.FirstNeeded, _log.LastSegment));
+        try
+        {
+            _log.RemoveBefore(Math.Min(_contents.FirstNeeded, _log.LastSegment));
+        }
+        catch
+        {
+            _log.Dispose();
+            throw;
+        }
         _writer = folder.Machine.NewWriter(StoreThread.LogWriter, new GroupCommit(folder, Commit, failed, counters, settings.Disk));
         _reader = folder.Machine.NewReader(StoreThread.LogReader, folder, failed, settings.Disk);
 
