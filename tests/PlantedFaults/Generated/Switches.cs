@@ -11,6 +11,8 @@ public sealed class Switches(bool[] on, bool[] reached, long stepsMax)
     private const long AllocatedBytesMax = 4_000_000_000;
     private const int StepsPerLook = 1 << 16;
 
+    private static readonly TimeSpan LongestWait = TimeSpan.FromSeconds(30);
+
     [ThreadStatic]
     private static Switches? _current;
 
@@ -19,7 +21,7 @@ public sealed class Switches(bool[] on, bool[] reached, long stepsMax)
     /// <summary>How often a switch was asked.</summary>
     public long Steps { get; private set; }
 
-    /// <summary>Whether the run was ended because it looped, recursed or allocated without end.</summary>
+    /// <summary>Whether the run was ended because it looped, recursed, waited or allocated without end.</summary>
     public bool IsEndless { get; private set; }
 
     /// <summary>Called by mutated code. Every loop in it asks a switch, so this can end a run that would hang.</summary>
@@ -30,6 +32,17 @@ public sealed class Switches(bool[] on, bool[] reached, long stepsMax)
     public T Around<T>(Func<T> run)
     {
         _current = this;
+        Thread thread = Thread.CurrentThread;
+        long stepsBefore = -1;
+        // A mutant may wait for a signal that never comes, and then asks no switch.
+        using var watch = new Timer(_ =>
+        {
+            if (Interlocked.Exchange(ref stepsBefore, Steps) == Steps && thread.ThreadState.HasFlag(ThreadState.WaitSleepJoin))
+            {
+                IsEndless = true;
+                thread.Interrupt();
+            }
+        }, null, LongestWait, LongestWait);
         try
         {
             return run();
