@@ -21,6 +21,7 @@ internal sealed class CrashTrial(StoresOnFiles stores, FullDetail world, SeededG
     private const string DamageIsDetected = "damage is detected";
     private const double PowerCutChance = 0.6;
     private const double InterruptionChance = 0.4;
+    private const double RowDamageChance = 0.15;
 
     private readonly MemoryDisk _disk = stores.ForkDisk();
     private readonly List<string> _steps = [];
@@ -75,7 +76,8 @@ internal sealed class CrashTrial(StoresOnFiles stores, FullDetail world, SeededG
             bool stopsCleanly = draws.NextInt64(3) == 0;
             if (stopsCleanly && (Start(Excuses.OfCrash) ?? StopCleanly()) is { } violation)
                 return violation;
-            Damage damage = new DrawnDamage(stores.DataIn(_disk.Root)!, stopsCleanly ? Everything() : Recorded(), draws).Inflict();
+            Damage damage = (draws.NextDouble() < RowDamageChance ? DamageRow() : null)
+                ?? new DrawnDamage(stores.DataIn(_disk.Root)!, stopsCleanly ? Everything() : Recorded(), draws).Inflict();
             _steps.Add(damage.Words);
             return StartAfter(damage);
         }
@@ -95,14 +97,22 @@ internal sealed class CrashTrial(StoresOnFiles stores, FullDetail world, SeededG
         return folder.Identity.Parts with { HasProtocol = folder.Identity.Parts.HasProtocol || stores.HasFoundProtocol };
     }
 
+    /// <summary>A slim node has no accounts, and so no rows that it would have to read.</summary>
+    private Damage? DamageRow() =>
+        Node.Role == NodeRole.Slim ? null : RowDamage.Inflict(stores.NewProcessOn(_disk, draws).At(stores.Folder.Text), draws);
+
     private string? StartAfter(Damage damage)
     {
         long generation = _owed.Logs[0].Generation.Number;
         _owed = damage.Spare(_owed);
         try
         {
-            return Start(damage.Excuses) ?? (damage.CostsGeneration && _owed.Logs[0].Generation.Number == generation
-                ? $"{DamageIsDetected}: {Node} starts without its log, but keeps its disk generation" : null);
+            if (Start(damage.Excuses) is { } violation)
+                return violation;
+            if (damage.MustBeRefused)
+                return $"{DamageIsDetected}: {Node} starts, although it cannot read a part of its folder";
+            return damage.CostsGeneration && _owed.Logs[0].Generation.Number == generation
+                ? $"{DamageIsDetected}: {Node} starts without its log, but keeps its disk generation" : null;
         }
         catch (StorageException refusal) when (damage.Explains(refusal, stores.Folder.Text))
         {
@@ -194,9 +204,9 @@ internal sealed class CrashTrial(StoresOnFiles stores, FullDetail world, SeededG
     {
         _steps.Add("a clean stop");
         _owed = _started!.RaiseIncarnation();
-        bool isClosed = _started.Storage.DisposeAsync().AsTask().IsCompletedSuccessfully && !_process!.HasOpenFiles;
+        bool isClosed = _started.Storage.DisposeAsync().AsTask().IsCompletedSuccessfully && !_process!.IsInUse;
         _disk.Root.SyncAll();
-        return isClosed ? null : $"{LimitAudit.Property}: {Node} stops, and does not close all its files";
+        return isClosed ? null : $"{LimitAudit.Property}: {Node} stops, and does not end all its threads and close all its files";
     }
 
     private CopyProcess NewProcess()

@@ -17,6 +17,9 @@ internal sealed record Damage(string Words, Excuses Excuses)
     /// <summary>Whether the node must go on as a new member, if it starts.</summary>
     public bool CostsGeneration { get; init; }
 
+    /// <summary>Whether no start may succeed, because it would have to guess what the damaged part has said.</summary>
+    public bool MustBeRefused { get; init; }
+
     /// <summary>Does what a refusal tells the operator to do; null if that is to give up the folder.</summary>
     public Action<StorageException>? Remedy { get; init; }
 
@@ -25,5 +28,10 @@ internal sealed record Damage(string Words, Excuses Excuses)
     /// <param name="dataFolder">The path of the data folder.</param>
     public bool Explains(StorageException refusal, string dataFolder) => Blamed is ["identity"]
         ? refusal is DataFolderException
-        : Blamed.Any(path => refusal.Location.Replace('\\', '/').StartsWith($"{dataFolder}/{path}", StringComparison.Ordinal));
+        : Blamed.Any(path => refusal.Location.Replace('\\', '/').StartsWith($"{dataFolder}/{path}", StringComparison.Ordinal))
+            && HasRightRemedy(refusal);
+
+    /// <summary>An operator must be told to give up the folder exactly if nothing less would help.</summary>
+    private bool HasRightRemedy(StorageException refusal) => refusal is not CorruptStoreException
+        || refusal.Remedy.Contains(DataFolder.StartingAfresh, StringComparison.Ordinal) == (Remedy is null);
 }

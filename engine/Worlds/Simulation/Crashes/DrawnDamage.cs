@@ -126,7 +126,8 @@ internal sealed class DrawnDamage(MemoryFolder data, FolderParts recorded, Seede
             ("settings", Harm.Lost) => damage with { Spare = owed => owed with { HasSettings = false } },
             ("protocol", Harm.Lost) when !recorded.HasProtocol => damage with { Spare = owed => owed with { Versions = [] } },
             ("start", Harm.Lost) => damage with { Excuses = damage.Excuses with { MayLackStart = true } },
-            ("identity" or "settings" or "protocol" or "start", _) => damage with { Blamed = [path + name] },
+            ("settings" or "protocol" or "start", _) => damage with { Blamed = [path + name], MustBeRefused = true },
+            ("identity", _) => damage with { Blamed = [path + name] },
             _ => damage with { Blamed = isState ? [path[..^1]] : [] },
         };
     }

@@ -24,6 +24,9 @@ internal sealed record SegmentFile(string Name, MemoryFile Content)
     /// <summary>False while the segment is being created: the file is then empty, or has the header from before its reuse.</summary>
     public bool HasHeader => NumberAt(16) == Number;
 
+    /// <summary>Where its records end, in bytes.</summary>
+    public long End => Records() is [.., var last] ? last.Offset + Padded(last.Length) : HeaderBytes;
+
     /// <summary>Whether a file with this name is a segment.</summary>
     public static bool IsSegment(string name) => name.EndsWith(Extension, StringComparison.Ordinal);
 
@@ -41,10 +44,29 @@ internal sealed record SegmentFile(string Name, MemoryFile Content)
             long length = RecordHeaderBytes + BinaryPrimitives.ReadInt32LittleEndian(header.AsSpan(8)) + NumberAt(at + 16);
             long payload = at + RecordHeaderBytes + (RowBytes * BinaryPrimitives.ReadUInt16LittleEndian(header.AsSpan(6)));
             records.Add(new Record(at, length, DurableTo: NumberAt(at + 24), Index: NumberAt(payload + sizeof(long))));
-            at += (length + Alignment - 1) / Alignment * Alignment;
+            at += Padded(length);
         }
         return records;
     }
+
+    /// <summary>Flips a bit of the byte at an offset, or cuts the file off there.</summary>
+    public void Damage(long offset, bool isCut)
+    {
+        if (isCut)
+            Content.SetLength(offset);
+        else
+            Content.Write([(byte)(Bytes(offset, 1)[0] ^ 1)], offset);
+    }
+
+    /// <summary>Some of its bytes.</summary>
+    public byte[] Bytes(long offset, long count)
+    {
+        byte[] bytes = new byte[count];
+        Content.Read(bytes, offset);
+        return bytes;
+    }
+
+    private static long Padded(long length) => (length + Alignment - 1) / Alignment * Alignment;
 
     private long NumberAt(long offset)
     {

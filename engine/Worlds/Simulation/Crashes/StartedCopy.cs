@@ -79,8 +79,8 @@ internal sealed class StartedCopy
         }
         catch (StorageException refusal) when (refusal is not StoreFailedException)
         {
-            if (process.HasOpenFiles)
-                throw new InvariantException(Node, $"its stores keep files open after this refusal: {refusal.Message}");
+            if (process.IsInUse)
+                throw new InvariantException(Node, $"its stores keep files or threads after this refusal: {refusal.Message}");
             throw;
         }
     }
@@ -101,7 +101,7 @@ internal sealed class StartedCopy
         bool hasRightBalances = _book is not null ? _book.Hash == right : Storage.State.Balances!.Hash == right && HashOfRows() == right;
         if (!hasRightBalances || Storage.CountRecords() != facts.Records)
             return $"its balances or records after entry {_state.Applied} differ from the plain model";
-        var audit = new StoredStateAudit(Storage.State, _original.Settings, draws);
+        var audit = new StoredStateAudit(Storage.State, _original.Settings.State, Accounts, draws);
         return audit.Leftovers(_folder) ?? audit.WrongImage(right);
     }
 

@@ -28,12 +28,20 @@ internal sealed class JournalDatabase : IKeyValueDatabase
     private IFile _journal;
     private long _end;
     private long _freshBytes;
+    private int _openImages;
+    private bool _isClosed;
 
     private JournalDatabase(StorePath folder, SortedRows rows)
     {
         (_folder, _rows) = (folder, rows);
         _journal = WriteAnew();
     }
+
+    /// <summary>Whether it answers lookups that must not wait for the disk. In a run it does not, so that each takes its time.</summary>
+    public bool HasCache { get; set; }
+
+    /// <summary>Whether an image has not been disposed of. In a real database, it would keep old data on the disk.</summary>
+    public bool HasOpenImages => Volatile.Read(ref _openImages) > 0;
 
     /// <summary>Whether a file has its content from this stand-in, so that damage to it says nothing about a real engine.</summary>
     public static bool Owns(string name) => name is Manifest or Journal or "CURRENT";
@@ -83,7 +91,20 @@ internal sealed class JournalDatabase : IKeyValueDatabase
     }
 
     /// <inheritdoc/>
-    public IKeyValueImage TakeImage() => _rows.Copy();
+    public long? ReadCachedNumber(ReadOnlySpan<byte> key, long absent)
+    {
+        if (!HasCache)
+            return null;
+        ObjectDisposedException.ThrowIf(_isClosed, this);
+        return Get(key) is { } value ? BinaryPrimitives.ReadInt64LittleEndian(value) : absent;
+    }
+
+    /// <inheritdoc/>
+    public IKeyValueImage TakeImage()
+    {
+        Interlocked.Increment(ref _openImages);
+        return new Image(this, _rows.Copy());
+    }
 
     /// <inheritdoc/>
     public void Load(InitialRows rows)
@@ -130,7 +151,11 @@ internal sealed class JournalDatabase : IKeyValueDatabase
     }
 
     /// <inheritdoc/>
-    public void Dispose() => _journal.Dispose();
+    public void Dispose()
+    {
+        _isClosed = true;
+        _journal.Dispose();
+    }
 
     /// <summary>Gives a file a new, durable content. Its name is not synced.</summary>
     private static IFile Replace(StorePath path, byte[] content)
@@ -183,5 +208,22 @@ internal sealed class JournalDatabase : IKeyValueDatabase
         byte[] content = Encode(_rows.AsChanges());
         _end = _freshBytes = content.Length;
         return Replace(_folder.Child(Journal), content);
+    }
+
+    private sealed class Image(JournalDatabase database, SortedRows rows) : IKeyValueImage
+    {
+        private SortedRows? _rows = rows;
+
+        private SortedRows Rows => _rows ?? throw new ObjectDisposedException("image");
+
+        public byte[]? Get(ReadOnlySpan<byte> key) => Rows.Get(key);
+
+        public void Visit(ReadOnlySpan<byte> from, ReadOnlySpan<byte> until, KeyVisitor visitor) => Rows.Visit(from, until, visitor);
+
+        public void Dispose()
+        {
+            if (Interlocked.Exchange(ref _rows, value: null) is not null)
+                Interlocked.Decrement(ref database._openImages);
+        }
     }
 }

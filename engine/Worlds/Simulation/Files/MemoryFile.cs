@@ -25,6 +25,12 @@ internal sealed class MemoryFile
     /// <summary>When it was last written, in UTC.</summary>
     public DateTime LastWrite { get; set; }
 
+    /// <summary>Whether a process has read or written the file since all of it was last dropped from the page cache.</summary>
+    public bool IsCached { get; set; }
+
+    /// <summary>The offset at which the last write of a process ended, in bytes.</summary>
+    public long WrittenTo { get; set; }
+
     /// <summary>Reads from an offset, and returns the number of bytes.</summary>
     public int Read(Span<byte> bytes, long offset)
     {
@@ -118,6 +124,7 @@ internal sealed class MemoryFile
             _givenUp.Remove(number);
             _pages[number] = stored;
         }
+        IsCached &= offset > 0 || until < Length;
         ClearBeyondEnd();
     }
 

@@ -20,6 +20,9 @@ internal sealed class ProcessFiles(MemoryDisk disk, CallFaults faults, TimeProvi
     /// <summary>The file of each handle that is not closed, in no order.</summary>
     public IEnumerable<MemoryFile> OpenFiles => _open.Select(handle => handle.Content);
 
+    /// <summary>The bytes that the process has written to all files.</summary>
+    public long BytesWritten { get; private set; }
+
     /// <summary>Learns of each call that changes the disk, with its path, before the call has any effect; null if nobody does.</summary>
     public Action<FileCall, string>? BeforeCall { get; set; }
 
@@ -66,8 +69,10 @@ internal sealed class ProcessFiles(MemoryDisk disk, CallFaults faults, TimeProvi
     }
 
     /// <inheritdoc/>
-    /// <remarks>A simulated disk has one process at a time.</remarks>
-    public IDisposable Lock(string path, bool creates) => Open(path, creates ? FileUse.ChangeOrCreate : FileUse.Read);
+    /// <remarks>A simulated disk has one process at a time, so only that process can hold the lock already.</remarks>
+    public IDisposable Lock(string path, bool creates) => Find(path) is MemoryFile file && OpenFiles.Contains(file)
+        ? throw new IOException($"The file '{path}' is locked.")
+        : Open(path, creates ? FileUse.ChangeOrCreate : FileUse.Read);
 
     /// <inheritdoc/>
     public void Rename(string path, string newPath)
@@ -97,7 +102,12 @@ internal sealed class ProcessFiles(MemoryDisk disk, CallFaults faults, TimeProvi
     }
 
     /// <inheritdoc/>
-    public void DeleteFolder(string path) => Delete(path);
+    public void DeleteFolder(string path)
+    {
+        if (FolderAt(path).Entries.Count > 0)
+            throw new IOException($"The folder '{path}' is not empty.");
+        Delete(path);
+    }
 
     /// <inheritdoc/>
     public void SyncFolder(string path)
@@ -185,6 +195,7 @@ internal sealed class ProcessFiles(MemoryDisk disk, CallFaults faults, TimeProvi
         {
             int read = faults.Fails(DiskRequests.Reads) ? throw DiskFailure() : Content.Read(bytes, offset);
             disk.CountCall(read);
+            Content.IsCached = true;
             return read;
         }
 
@@ -227,6 +238,8 @@ internal sealed class ProcessFiles(MemoryDisk disk, CallFaults faults, TimeProvi
                 Content.Write(piece.Span[..taken], offset + done);
                 done += taken;
             }
+            files.BytesWritten += done;
+            (Content.IsCached, Content.WrittenTo) = (true, offset + done);
             Content.LastWrite = time.GetUtcNow().UtcDateTime;
         }
     }

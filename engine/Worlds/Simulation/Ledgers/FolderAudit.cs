@@ -22,7 +22,7 @@ internal sealed class FolderAudit(StoresOnFiles stores, FullDetail world, Seeded
     /// <summary>The current checkpoint, and a snapshot that did not arrive whole.</summary>
     private const int AccountFilesMax = 2;
 
-    private readonly MemoryDisk _disk = new();
+    private readonly MemoryDisk _disk = stores.ForkDisk();
     private readonly AccountSettings _accounts = LedgerSetup.AccountsOf(world.Experiment);
 
     private NodeId Node => stores.Settings.Node;
@@ -30,7 +30,6 @@ internal sealed class FolderAudit(StoresOnFiles stores, FullDetail world, Seeded
     /// <summary>Returns the violation, if any.</summary>
     public string? Run()
     {
-        _disk.Restore(stores.CopyDisk());
         _disk.Root.SyncAll();
         try
         {
@@ -67,7 +66,7 @@ internal sealed class FolderAudit(StoresOnFiles stores, FullDetail world, Seeded
     {
         CopyProcess process = stores.NewProcessOn(_disk, draws);
         (NodeStorage storage, LedgerState state, ulong hash, AccountBook? book) = Open(process, layout);
-        var audit = new StoredStateAudit(storage.State, stores.Settings with { State = layout }, draws);
+        var audit = new StoredStateAudit(storage.State, layout, _accounts, draws);
         if (audit.Leftovers(process.At(stores.Folder.Text)) is { } left)
             return $"{LimitAudit.Property}: {Node} converts its balances, and {left}";
         LogIndex stored = stores.State.Recover()?.Applied ?? LogIndex.Zero;

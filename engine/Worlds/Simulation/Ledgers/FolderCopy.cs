@@ -15,16 +15,14 @@ internal sealed class FolderCopy(StoresOnFiles stores, SeededGenerator draws)
     /// <exception cref="StorageException">The copy is refused.</exception>
     public T Read<T>(NodeStorageSettings settings, Action<MemoryFolder> change, Func<NodeStorage, T> read)
     {
-        MemoryFolder copy = stores.CopyDisk();
-        change(stores.DataIn(copy)!);
-        var disk = new MemoryDisk();
-        disk.Restore(copy);
+        MemoryDisk disk = stores.ForkDisk();
+        change(stores.DataIn(disk.Root)!);
         disk.Root.SyncAll();
         CopyProcess process = stores.NewProcessOn(disk, draws);
         NodeStorage storage = StorageProvider.Open(process.At(stores.Folder.Text), settings, ExceptionDispatchInfo.Throw, process.Time);
         T found = read(storage);
         // A simulated machine does all work at once.
-        bool isClosed = storage.DisposeAsync().AsTask().IsCompletedSuccessfully && !process.HasOpenFiles;
-        return isClosed ? found : throw new InvariantException(settings.Node, "its stores do not close all their files");
+        bool isClosed = storage.DisposeAsync().AsTask().IsCompletedSuccessfully && !process.IsInUse;
+        return isClosed ? found : throw new InvariantException(settings.Node, "its stores keep files or threads when they close");
     }
 }

@@ -1,6 +1,7 @@
 using Aurigraph.Experiment;
 using Aurigraph.Node.Ledger;
 using Aurigraph.Node.Ports;
+using Aurigraph.Simulation.Exercises;
 using Aurigraph.Simulation.Storage;
 using Aurigraph.Simulation.World;
 using Aurigraph.Units;
@@ -42,7 +43,8 @@ internal sealed class IdleAudit(SimulatedWorld world, FullDetail full, SeededGen
 
     private IEnumerable<SimulatedNode> Shuffled => Running.OrderBy(_ => draws.NextUInt64());
 
-    /// <summary>Compares all accounts with the plain model, starts copies of data folders, and searches for leaks.</summary>
+    /// <summary>Compares all accounts with the plain model, starts copies of data folders, exercises the stores, and searches for
+    /// leaks.</summary>
     public void Run()
     {
         HasRun = true;
@@ -60,6 +62,8 @@ internal sealed class IdleAudit(SimulatedWorld world, FullDetail full, SeededGen
             full.Note(new RepairAudit(stores, draws).Run() ?? new SettingsAudit(stores, full, draws).Run());
             full.Crashes?.AtRest(stores);
         }
+        if (world.Experiment.SafetyChecks)
+            full.Note(StoreExercises.Run(draws.Derive("exercises"), full.Actors));
         NodeId leader = world.Recorder.Leadership.Leader;
         _atRest = [.. Shuffled.DistinctBy(node => (node.Id.Role, node.Id == leader)).Select(node => new RestAudit(node))];
     }

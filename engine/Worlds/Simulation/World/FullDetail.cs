@@ -8,6 +8,7 @@ using Aurigraph.Node.Ports;
 using Aurigraph.Simulation.Clients;
 using Aurigraph.Simulation.Cores;
 using Aurigraph.Simulation.Crashes;
+using Aurigraph.Simulation.Exercises;
 using Aurigraph.Simulation.Files;
 using Aurigraph.Simulation.Ledgers;
 using Aurigraph.Simulation.Network;
@@ -63,6 +64,8 @@ internal sealed class FullDetail
             Recorder.Audited.Add(ApplicationAudit.Property);
         if (foreignDisks.Count > 0 || Experiment.Faults.Any(fault => fault is CrashFault { Repair: FolderPart.Results }))
             Recorder.Audited.Add(ForeignNode.Property);
+        if (Experiment.Simulation.Closing)
+            Recorder.Audited.Add(StoreExercises.Property);
         if (IsCalm)
             Recorder.Audited.Add(CalmAudit.Property);
         if (RecipeClient.PayerOf(Experiment) is null)

@@ -1,0 +1,83 @@
+using System.Buffers.Binary;
+using System.Collections.Immutable;
+using System.Text;
+using Aurigraph.Node.Ledger;
+using Aurigraph.Node.Records;
+using Aurigraph.Units;
+
+namespace Aurigraph.Simulation.Exercises;
+
+/// <summary>The balances and records after a made-up entry. Immutable.</summary>
+/// <param name="Accounts">The accounts.</param>
+/// <param name="Applied">The entry; 0 if nothing is stored.</param>
+/// <param name="Balances">All balances.</param>
+/// <param name="Records">All records.</param>
+internal sealed record PlainState(
+    AccountSettings Accounts, long Applied, long[] Balances, ImmutableSortedDictionary<string, byte[]> Records)
+{
+    /// <summary>The keys that records may have.</summary>
+    public static string[] Keys { get; } = ["a", "b", "bb", "key/1", "key/2", "z"];
+
+    /// <summary>The hash of the balances.</summary>
+    public ulong Hash => Balances.Index().Aggregate(0UL, (sum, one) => sum + BalanceHash.Of(Accounts, one.Index, one.Item));
+
+    /// <summary>The state that a checkpoint stores beside the balances and the records.</summary>
+    public LedgerState Ledger => new(new LogIndex(Applied), (ulong)Applied, [])
+    {
+        Records = Records.Aggregate(default(RecordTotals), (sum, record) => sum.Plus(RecordTotals.Of(record.Key, record.Value))),
+    };
+
+    /// <summary>The state before the first entry.</summary>
+    public static PlainState First(AccountSettings accounts) => new(accounts, 0,
+        [.. Enumerable.Repeat(accounts.InitialBalance, (int)accounts.Count)],
+        ImmutableSortedDictionary.Create<string, byte[]>(StringComparer.Ordinal));
+
+    /// <summary>Draws the state after one more entry.</summary>
+    public PlainState Next(SeededGenerator draws, bool hasRecords)
+    {
+        long[] balances = [.. Balances];
+        int Account() => draws.OneOf(0, balances.Length - 1, draws.Between(0, balances.Length - 1));
+        for (int left = draws.Between(0, 4); left > 0; left--)
+        {
+            balances[Account()]--;
+            balances[Account()]++;
+        }
+        ImmutableSortedDictionary<string, byte[]> records = draws.Chance(0.15) ? Records.Clear() : Records;
+        for (int left = hasRecords ? draws.Between(0, 3) : 0; left > 0; left--)
+        {
+            string key = draws.OneOf(Keys);
+            records = draws.Chance(0.25) ? records.Remove(key) : records.SetItem(key, draws.Bytes(draws.OneOf(0, 1, 30, 300)));
+        }
+        return new PlainState(Accounts, Applied + 1, balances, records);
+    }
+
+    /// <summary>The accounts whose balances differ from those of another state.</summary>
+    public long[] ChangedSince(PlainState earlier) =>
+        [.. Enumerable.Range(0, Balances.Length).Where(one => Balances[one] != earlier.Balances[one]).Select(one => (long)one)];
+
+    /// <summary>The balances in a book.</summary>
+    public AccountBook ToBook()
+    {
+        var book = new AccountBook(Accounts);
+        book.Load(0, Balances);
+        return book;
+    }
+
+    /// <summary>The balances as a snapshot has them.</summary>
+    public byte[] BalanceBytes()
+    {
+        byte[] bytes = new byte[Balances.Length * sizeof(long)];
+        foreach ((int account, long balance) in Balances.Index())
+            BinaryPrimitives.WriteInt64LittleEndian(bytes.AsSpan(account * sizeof(long)), balance);
+        return bytes;
+    }
+
+    /// <summary>The records as a snapshot has them: the lengths of the key and of the value, and then both.</summary>
+    public byte[] RecordBytes() => [.. Records.SelectMany(record =>
+    {
+        byte[] bytes = [.. new byte[RecordTotals.HeadBytes], .. Encoding.ASCII.GetBytes(record.Key), .. record.Value];
+        BinaryPrimitives.WriteUInt16LittleEndian(bytes, (ushort)record.Key.Length);
+        BinaryPrimitives.WriteInt32LittleEndian(bytes.AsSpan(sizeof(ushort)), record.Value.Length);
+        return bytes;
+    })];
+}
