@@ -13,10 +13,15 @@ public sealed class Switches(bool[] on, bool[] reached, long stepsMax)
 
     private static readonly TimeSpan LongestWait = TimeSpan.FromSeconds(30);
 
+    /// <summary>A loop whose steps grow ever longer would need hours to reach the limit of steps. A seed takes about a second.</summary>
+    private static readonly TimeSpan LongestRun = TimeSpan.FromSeconds(20);
+
     [ThreadStatic]
     private static Switches? _current;
 
     private readonly long _allocatedBefore = GC.GetAllocatedBytesForCurrentThread();
+    private readonly long _began = TimeProvider.System.GetTimestamp();
+    private bool _hasMutated;
 
     /// <summary>How often a switch was asked.</summary>
     public long Steps { get; private set; }
@@ -57,7 +62,11 @@ public sealed class Switches(bool[] on, bool[] reached, long stepsMax)
     {
         reached[mutant] = true;
         if (++Steps % StepsPerLook == 0)
-            IsEndless |= Steps > stepsMax || GC.GetAllocatedBytesForCurrentThread() - _allocatedBefore > AllocatedBytesMax;
+        {
+            IsEndless |= Steps > stepsMax || GC.GetAllocatedBytesForCurrentThread() - _allocatedBefore > AllocatedBytesMax
+                || (_hasMutated && TimeProvider.System.GetElapsedTime(_began) > LongestRun);
+        }
+        _hasMutated |= on[mutant];
         IsEndless |= on[mutant] && !RuntimeHelpers.TryEnsureSufficientExecutionStack();
         return IsEndless ? throw new InvalidOperationException("The run does not end.") : on[mutant];
     }
