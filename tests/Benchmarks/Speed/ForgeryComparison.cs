@@ -54,7 +54,7 @@ internal static class ForgeryComparison
         TransferSource source = new(experiment, keys, driver: 1);
         Random random = new(1);
         // The first share is only there to let both nodes compile their code.
-        foreach ((int round, double share) in ForgedShares.Prepend(0.1).Index())
+        foreach ((int round, double share) in ForgedShares.Prepend(0).Index())
         {
             (double ourMs, double theirMs) = (0, 0);
             for (int turn = 0; turn < Turns; turn++)

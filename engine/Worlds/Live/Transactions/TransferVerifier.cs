@@ -40,7 +40,8 @@ public sealed class TransferVerifier(AccountKeys keys) : ITransactionVerifier
             return;
         byte[] transaction = new byte[Transfer.MinSize + SignatureGroup.SignatureSize];
         keys.Sign(0, transaction);
-        VerifyTogether([transaction, transaction], stackalloc bool[2]);
+        ReadOnlyMemory<byte>[] group = [.. Enumerable.Repeat(transaction, 2 * Lanes.Count)];
+        VerifyTogether(group, new bool[group.Length]);
     }
 
     private SignedMessage Split(ReadOnlyMemory<byte> transaction) => new(

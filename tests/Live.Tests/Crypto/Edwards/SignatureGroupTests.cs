@@ -23,7 +23,7 @@ public sealed class SignatureGroupTests
 
     [Fact]
     public void An_edge_case_has_one_verdict_in_every_group_and_place() =>
-        Assert.Empty(EdgeSignatures.Misjudged(EdgeSignatures.All, 1, 2, 5));
+        Assert.Empty(EdgeSignatures.Misjudged(EdgeSignatures.All, 1, 2, 6));
 
     [Fact]
     public void All_edge_cases_together_keep_their_verdicts_in_a_full_group()
@@ -42,9 +42,13 @@ public sealed class SignatureGroupTests
     [Fact]
     public void Errors_that_cancel_in_a_plain_sum_are_found()
     {
-        SignatureGroup group = new(2);
+        SignedMessage[] messages = [.. EdgeSignatures.Cancelling.Select(edge => edge.Signed), .. DrawnSignatures.Valid(new Random(1), 8)];
+        SignatureGroup group = new(messages.Length);
+
         for (int round = 0; round < 50; round++)
-            Assert.Equal([false, false], EdgeSignatures.Verdicts(group, EdgeSignatures.Cancelling.Select(edge => edge.Signed), true));
+            Assert.Equal([false, false, .. Enumerable.Repeat(true, 8)], EdgeSignatures.Verdicts(group, messages, triesSum: true));
+
+        Assert.Equal(50, group.FailedSums);
     }
 
     [Fact]

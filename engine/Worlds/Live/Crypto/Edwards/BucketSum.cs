@@ -64,27 +64,13 @@ internal sealed class BucketSum(int capacity)
                 sums.Double(width * Lanes.Count);
         }
         (_longCount, _shortCount) = (0, 0);
-        return JoinLanes(sums, width);
+        return sums.JoinLanes(width);
     }
 
     private static int BucketsOf(int width) => 1 << (width - 1);
 
     /// <summary>How often the lanes must take new places to cover all digits of a factor.</summary>
     private static int RoundsOf(int bits, int width) => (Scalar.DigitsOf(bits, width) + Lanes.Count - 1) / Lanes.Count;
-
-    /// <summary>Each lane stands for digits that are one place higher than those of the lane before it.</summary>
-    private static Point JoinLanes(in Point sums, int width)
-    {
-        Point total = Point.Neutral, part = Point.Neutral;
-        for (int lane = Lanes.Count - 1; lane >= 0; lane--)
-        {
-            part.Take(0, sums, lane);
-            total.Add(part);
-            if (lane > 0)
-                total.Double(width);
-        }
-        return total;
-    }
 
     /// <summary>Wider digits are fewer, but need more buckets.</summary>
     private int CheapestWidth()

@@ -27,11 +27,8 @@ internal sealed class Multiples
         }
     }
 
-    /// <summary>Gives each lane its point times one digit of its factor.</summary>
-    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
-    public void Pick(ReadOnlySpan<Scalar> factors, int place, ref Point into)
-    {
-        for (int lane = 0; lane < Lanes.Count; lane++)
-            into.Take(lane, _points[DigitMax + factors[lane].Digit(place, Width)], lane);
-    }
+    /// <summary>Gives one lane its point times a digit of a factor.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    public void Pick(int lane, in Scalar factor, int place, ref Point into) =>
+        into.Take(lane, _points[DigitMax + factor.Digit(place, Width)], lane);
 }

@@ -86,6 +86,21 @@ internal struct Point
         return multiple._x.IsZero();
     }
 
+    /// <summary>Returns the sum of all lanes in the first lane, where each lane counts 2^<paramref name="bits"/> times as much as the one
+    /// before it. So the lanes can share the digits of one factor.</summary>
+    public readonly Point JoinLanes(int bits)
+    {
+        Point total = Neutral, part = Neutral;
+        for (int lane = Lanes.Count - 1; lane >= 0; lane--)
+        {
+            part.Take(0, this, lane);
+            total.Add(part);
+            if (lane > 0)
+                total.Double(bits);
+        }
+        return total;
+    }
+
     /// <summary>Copies one lane of another point into one lane of this point.</summary>
     [MethodImpl(MethodImplOptions.AggressiveOptimization)]
     public void Take(int lane, in Point other, int otherLane)

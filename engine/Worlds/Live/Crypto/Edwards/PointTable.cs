@@ -48,12 +48,14 @@ internal sealed class PointTable(int capacity)
         row.Products[sign].CopyTo(ref into.Product, lane);
     }
 
-    /// <summary>The points with consecutive numbers from <paramref name="first"/>, one in each lane.</summary>
-    public Point PointsFrom(int first)
+    /// <summary>A point in each lane, beginning with the number <paramref name="first"/>.</summary>
+    /// <param name="first">The number for the first lane.</param>
+    /// <param name="step">1 for consecutive points, or 0 for the same point in all lanes.</param>
+    public Point PointsFrom(int first, int step)
     {
         Picked picked = default;
         for (int lane = 0; lane < Lanes.Count; lane++)
-            Pick(PickOf(first + lane, isNegative: false), lane, ref picked);
+            Pick(PickOf(first + (lane * step), isNegative: false), lane, ref picked);
         picked.Unpack(out Addend addend);
         Point points = Point.Neutral;
         points.Add(addend);

@@ -14,7 +14,7 @@ namespace Aurigraph.Live.Crypto.Edwards;
 /// have small order, and if 8 (R + h A - s B) is the neutral point. Here h is the SHA-512 hash of R, A and the message. With the factor 8,
 /// a verdict does not depend on the group (Chalkias, Garillot and Nikolaenko, "Taming the many EdDSAs", 2020).</para>
 /// <para><b>The method.</b> Each equation is multiplied by a random number of 128 bits, and one sum checks them all. The chance that a
-/// wrong equation passes is at most 2^-127. If the sum fails, each equation is checked in a lane of its own.</para>
+/// wrong equation passes is at most 2^-127. If the sum fails, or there are no more equations than lanes, each is checked by itself.</para>
 /// </remarks>
 [SkipLocalsInit]
 internal sealed class SignatureGroup
@@ -94,10 +94,9 @@ internal sealed class SignatureGroup
         int candidates = _isValid.AsSpan().Count(true);
         if (candidates == 1)
         {
-            // A sum of one equation is that equation, and its digits keep all lanes busy.
-            _isValid[_isValid.AsSpan().IndexOf(true)] = HoldsInSum();
+            CheckAlone(_isValid.AsSpan().IndexOf(true));
         }
-        else if (candidates > 1 && !(triesSum && HoldsInSum()))
+        else if (!(triesSum && candidates > Lanes.Count && HoldsInSum()))
         {
             for (int first = 0; first < Count; first += Lanes.Count)
                 CheckEach(first);
@@ -119,7 +118,7 @@ internal sealed class SignatureGroup
     {
         PointTable table = new(Lanes.Count);
         StoreBasePoint(table, 0);
-        Point negated = table.PointsFrom(0);
+        Point negated = table.PointsFrom(0, step: 0);
         negated.Negate();
         Multiples multiples = new();
         multiples.Fill(negated);
@@ -174,26 +173,49 @@ internal sealed class SignatureGroup
         return holds;
     }
 
-    /// <summary>Checks in each lane whether 8 (R + h A - s B) is neutral. Both products share their doublings.</summary>
-    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
+    /// <summary>Checks the equations of consecutive signatures, each in a lane of its own.</summary>
     private void CheckEach(int first)
     {
         if (!IsAnyValid(first))
             return;
-        _ofKeys.Fill(_points.PointsFrom(first));
+        Point sum = Products(first, sharesLanes: false);
+        sum.Add(_points.PointsFrom(Capacity + first, step: 1));
+        KeepOnly(first, sum.HasSmallOrder());
+    }
+
+    /// <summary>Checks one equation, whose digits all lanes share.</summary>
+    private void CheckAlone(int number)
+    {
+        Point sum = Products(number, sharesLanes: true).JoinLanes(Multiples.Width);
+        sum.Add(_points.PointsFrom(Capacity + number, step: 0));
+        _isValid[number] = sum.HasSmallOrder()[0] != 0;
+    }
+
+    /// <summary>Computes h A - s B, from the highest digits down. Both products share their doublings.</summary>
+    /// <param name="first">The signature of the first lane.</param>
+    /// <param name="sharesLanes">Whether the other lanes take the next digits of that signature, and not the next signatures.</param>
+    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
+    private Point Products(int first, bool sharesLanes)
+    {
         ref Point sum = ref Lanes.Aligned(stackalloc Point[2]);
         ref Point ofKey = ref Lanes.Aligned(stackalloc Point[2]);
         ref Point ofBase = ref Lanes.Aligned(stackalloc Point[2]);
+        _ofKeys.Fill(_points.PointsFrom(first, step: sharesLanes ? 0 : 1));
         sum = Point.Neutral;
-        for (int place = Scalar.DigitsOf(Scalar.Bits, Multiples.Width) - 1; place >= 0; place--)
+        int placesAtOnce = sharesLanes ? Lanes.Count : 1;
+        for (int round = (Scalar.DigitsOf(Scalar.Bits, Multiples.Width) - 1) / placesAtOnce; round >= 0; round--)
         {
-            _ofKeys.Pick(_hashes.AsSpan(first), place, ref ofKey);
-            OfNegatedBase.Pick(_responses.AsSpan(first), place, ref ofBase);
-            sum.Double(Multiples.Width);
+            for (int lane = 0; lane < Lanes.Count; lane++)
+            {
+                (int number, int place) = sharesLanes ? (first, (round * Lanes.Count) + lane) : (first + lane, round);
+                _ofKeys.Pick(lane, _hashes[number], place, ref ofKey);
+                OfNegatedBase.Pick(lane, _responses[number], place, ref ofBase);
+            }
             sum.Add(ofKey);
             sum.Add(ofBase);
+            if (round > 0)
+                sum.Double(Multiples.Width * placesAtOnce);
         }
-        sum.Add(_points.PointsFrom(Capacity + first));
-        KeepOnly(first, sum.HasSmallOrder());
+        return sum;
     }
 }
