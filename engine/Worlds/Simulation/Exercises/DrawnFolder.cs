@@ -52,7 +52,7 @@ internal sealed class DrawnFolder
     /// <summary>Whether that file has been lost since, which is a reason of its own to refuse the folder.</summary>
     public bool HasLostVersions { get; }
 
-    /// <summary>The layout of its balances. Those of the first and the last account have changed.</summary>
+    /// <summary>The layout of its balances. The first and the last account have a changed balance.</summary>
     public AccountLayout Layout { get; }
 
     /// <summary>The entry of its checkpoint; 0 if it has none.</summary>

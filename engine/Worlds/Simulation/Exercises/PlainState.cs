@@ -51,7 +51,7 @@ internal sealed record PlainState(
         return new PlainState(Accounts, Applied + 1, balances, records);
     }
 
-    /// <summary>The accounts whose balances differ from those of another state.</summary>
+    /// <summary>The accounts that have a different balance in another state.</summary>
     public long[] ChangedSince(PlainState earlier) =>
         [.. Enumerable.Range(0, Balances.Length).Where(one => Balances[one] != earlier.Balances[one]).Select(one => (long)one)];
 

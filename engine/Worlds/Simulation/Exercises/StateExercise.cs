@@ -19,7 +19,7 @@ internal sealed class StateExercise(StoreBench bench, SeededGenerator draws)
 {
     private const int Rounds = 8;
 
-    /// <summary>The counters leave out the removals of ranges. Those of one snapshot take fewer bytes than this.</summary>
+    /// <summary>The counters leave out the removals of ranges. The removals for one snapshot take fewer bytes than this.</summary>
     private const int RemovalBytesMax = 250;
 
     private readonly bool _hasRecords = draws.Chance(0.6);

@@ -5,7 +5,7 @@ using static Aurigraph.Live.Crypto.Edwards.FieldElement;
 namespace Aurigraph.Live.Crypto.Edwards;
 
 /// <summary>One point of the curve in each lane, in extended coordinates: x = X/Z, y = Y/Z, and x y = T/Z. Every coordinate has weight 1.
-/// The formulas are those of RFC 8032, section 5.1.4. They hold for all points, so no lane needs a case of its own. Comments give the
+/// The formulas are those of RFC 8032, section 5.1.4. They work for all points, so no lane needs a case of its own. Comments give the
 /// weights of their terms.</summary>
 [SkipLocalsInit]
 internal struct Point
