@@ -25,6 +25,26 @@ public sealed class HistoryRulesTests
         Assert.False(business.Rules.IsComparing || validator.Rules.IsComparing);
     }
 
+    [Theory]
+    [InlineData(int.MaxValue, true)]
+    [InlineData(3, false)]
+    public void A_node_that_always_lags_by_more_than_a_trail_compares_when_it_reaches_an_earlier_head(int forksAt, bool isSame)
+    {
+        const int Lag = LedgerTrail.Capacity + 10;
+        Member validator = new(V1, Lag + 5), business = new(Business, 5, forksAt);
+        Meet(business, validator);
+
+        for (int step = 1; step <= 2; step++)
+        {
+            Assert.Equal((false, null), (business.Rules.IsConfirmed, business.Rules.DifferenceTo(V1)));
+            business.Apply(step * 20_000);
+            validator.Apply((step * 20_000) + Lag);
+            Meet(business, validator);
+        }
+
+        Assert.Equal((isSame, isSame), (business.Rules.IsConfirmed, business.Rules.DifferenceTo(V1) is null));
+    }
+
     [Fact]
     public void A_node_that_is_ahead_takes_no_stream_until_the_validator_has_caught_up()
     {

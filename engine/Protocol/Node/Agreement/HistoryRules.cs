@@ -210,9 +210,11 @@ internal sealed class HistoryRules(NodeId self, int validators, LedgerTrail trai
     {
         if (peer.Notice is not { } notice)
             return;
-        bool isEchoOlder = notice.Echo.Index < notice.Head.Index;
-        Compare(peer, isEchoOlder ? notice.Echo : notice.Head);
-        Compare(peer, isEchoOlder ? notice.Head : notice.Echo);
+        // The newest point has the last word, because a snapshot may have repaired one of the two nodes.
+        foreach (LedgerPoint theirs in new[] { peer.Ahead, notice.Echo, notice.Head }.OrderBy(point => point.Index))
+            Compare(peer, theirs);
+        if (peer.Ahead.Index <= trail.Head.Index)
+            peer.Ahead = notice.Head.Index > trail.Head.Index ? notice.Head : default;
     }
 
     private void Compare(Peer peer, LedgerPoint theirs)
@@ -264,6 +266,10 @@ internal sealed class HistoryRules(NodeId self, int validators, LedgerTrail trai
         public long Ledger { get; set; }
 
         public HistoryNotice? Notice { get; set; }
+
+        /// <summary>A head of the peer that this node has yet to reach; at index 0 if there is none. Later notices do not replace it. A
+        /// node that always lags by more than the peer's trail could otherwise never compare.</summary>
+        public LedgerPoint Ahead { get; set; }
 
         /// <summary>The highest index at which a comparison was tried. It stays open if a trail does not reach back that far.</summary>
         public LogIndex ComparedAt { get; set; }
