@@ -25,7 +25,7 @@ internal sealed class RetransmissionTimer(Duration most, Duration usualMax, doub
         get
         {
             var measured = Duration.Min(usualMax, new Duration((long)(_mean + (4 * _deviation))));
-            Duration usual = _isMeasured ? Duration.Max(_least, measured) : most;
+            var usual = Duration.Max(_least, _isMeasured ? measured : most);
             return Duration.Min(Duration.Max(most, usual), usual * (1L << Math.Min(Attempts, 16)));
         }
     }
