@@ -38,6 +38,9 @@ public sealed class CampaignTests
     [InlineData("refused-call-before-resent-transfers")] // A stopped slim node keeps the network at a version without calls.
     [InlineData("throttled-calm-run")] // Half a core delays a batch beyond its timeout.
     [InlineData("empty-segments-after-last-entry")]
+    [InlineData("node-lags-beyond-the-trail")] // Until it is confirmed, it keeps the network at an old version.
+    [InlineData("first-batch-on-a-shared-disk")] // It takes longer than an election timeout.
+    [InlineData("burst-beyond-the-retained-entries")] // A business node rightly gets a snapshot.
     [Trait("Category", "slow")]
     [Trait("Suite", "promises")]
     public void Rare_schedules_break_no_property(string name)

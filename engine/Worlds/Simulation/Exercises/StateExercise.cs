@@ -161,7 +161,7 @@ internal sealed class StateExercise(StoreBench bench, SeededGenerator draws)
     {
         AccountSettings other = draws.Chance(0.5) ? Accounts with { Count = Accounts.Count + 1 } : Accounts with { InitialBalance = 7 };
         Use(_layout == AccountLayout.Whole ? _layout : draws.OneOf(Enum.GetValues<AccountLayout>()), other);
-        Require(bench.Try(() => Read(other)) is { } and not CorruptStoreException, "the store does not refuse other accounts as such");
+        Require(bench.Try(() => Read(other)) is { } and not CorruptStoreException, "another set of accounts is not refused properly");
     }
 
     private void Checkpoint()
@@ -282,7 +282,7 @@ internal sealed class StateExercise(StoreBench bench, SeededGenerator draws)
 
     private void Check()
     {
-        Require((Store.Recover()?.Applied.Value ?? 0) == _plain.Applied, $"the state is not that of entry {_plain.Applied}");
+        Require((Store.Recover()?.Applied.Value ?? 0) == _plain.Applied, $"the stored state does not end at entry {_plain.Applied}");
         Require(bench.Storage.CountRecords() == _plain.Ledger.Records, "the store has other records than it was given");
         IEnumerable<MemoryFile> files = ((MemoryFolder)bench.Data.Entries["state"]).Entries
             .Where(file => file.Key.StartsWith("accounts-", StringComparison.Ordinal)).Select(file => (MemoryFile)file.Value);

@@ -14,6 +14,9 @@ namespace Aurigraph.Simulation.Peers;
 /// <param name="note">Takes a violation.</param>
 internal sealed class TrafficAudit(SimulatedWorld world, Action<string?> note)
 {
+    /// <summary>A log keeps this many times <c>consensus.retainedEntries</c> for a subscriber that lags.</summary>
+    private const int ClaimFactor = 4;
+
     // For each origin, the last batch that it has proposed, and the last one for which the leader had no room.
     private readonly NodeMap<BatchId> _proposed = new();
     private readonly NodeMap<BatchId> _refused = new();
@@ -60,11 +63,16 @@ internal sealed class TrafficAudit(SimulatedWorld world, Action<string?> note)
     {
         Proposal { References: [var first, ..] } when first.Id == _proposed[from] && first.Id != _refused[from] => "proposes a batch again",
         BodyPull when world.Experiment.Consensus.Dissemination == DisseminationMode.Parallel => "asks for a body",
-        SnapshotChunk when to.Role != NodeRole.Slim => "sends a snapshot",
-        StreamSubscribe { IsQuestion: false, Content: not StreamContent.None } when from.Role != NodeRole.Slim && !Returns(from, to)
+        SnapshotChunk when !MayLoseStream(to) => "sends a snapshot",
+        StreamSubscribe { IsQuestion: false, Content: not StreamContent.None } when !MayLoseStream(from) && !Returns(from, to)
             => "subscribes anew",
         _ => null,
     };
+
+    /// <summary>Whether a subscriber can fall behind what its publisher keeps, and then needs a snapshot. For a business node, the last
+    /// transactions alone would have to make more entries than a log keeps for it.</summary>
+    private bool MayLoseStream(NodeId node) => node.Role == NodeRole.Slim
+        || (node.Role == NodeRole.Business && world.Closing!.Sent > ClaimFactor * (long)world.Experiment.Consensus.RetainedEntries);
 
     /// <summary>A subscriber that left a lagging publisher during the load goes back to it some seconds later.</summary>
     private bool Returns(NodeId subscriber, NodeId publisher) =>

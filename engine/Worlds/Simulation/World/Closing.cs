@@ -26,10 +26,12 @@ internal sealed class Closing(SimulatedWorld world) : IKernelEvent
     private readonly HashSet<NodeId> _removed = [];
     private readonly Queue<LastTransaction>[] _open = [.. world.Nodes.Select(_ => new Queue<LastTransaction>())];
     private bool _hasAudited;
-    private int _sent;
 
     /// <summary>Whether the last transactions were sent.</summary>
     public bool HasSent { get; private set; }
+
+    /// <summary>How many last transactions the clients have to send. Each of them may get a log entry of its own.</summary>
+    public int Sent { get; private set; }
 
     /// <summary>How many of the last transactions have their outcomes.</summary>
     public int Answered { get; private set; }
@@ -43,7 +45,7 @@ internal sealed class Closing(SimulatedWorld world) : IKernelEvent
     /// <summary>Why a run that has ended in peace has shown nothing, as a clause; null if it has.</summary>
     public string? Shortfall => world.Recorder.Commits.Batches == 0 ? "the network has not executed a single transaction"
         : !_hasAudited ? "the network has not come to rest, so the run could not close"
-        : _sent == 0 ? "no node has taken a last transaction"
+        : Sent == 0 ? "no node has taken a last transaction"
         : world.Full is { Agreement.IsLoadDue: false } ? "a node stays down, so the network cannot agree on a version with calls"
         : null;
 
@@ -172,7 +174,7 @@ internal sealed class Closing(SimulatedWorld world) : IKernelEvent
                 continue;
             foreach (LastTransaction transaction in TransactionsFor(node, place))
                 _open[place].Enqueue(transaction);
-            _sent += _open[place].Count;
+            Sent += _open[place].Count;
         }
         world.Kernel.Post(this);
     }
