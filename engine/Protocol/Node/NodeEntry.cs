@@ -23,11 +23,8 @@ public sealed class NodeEntry : IAdmissionRoom
     /// <summary>Creates the entry points of a node. The node starts when its actor is created from <see cref="Props"/>.</summary>
     /// <param name="settings">The settings of the node.</param>
     /// <param name="ports">The node's access to the outside.</param>
-    /// <exception cref="ArgumentException">The ports have a pool of bodies, but the node stores or relays bodies.</exception>
     public NodeEntry(NodeSettings settings, NodePorts ports)
     {
-        if (ports.Bodies is not null && (settings.Self.Role != NodeRole.Business || settings.Children.Count > 0))
-            throw new ArgumentException($"{settings.Self} keeps bodies that a pool would reuse.", nameof(ports));
         Bodies = ports.Bodies;
         var link = new NodeLink(settings, ports.Network);
         _link = link;

@@ -91,6 +91,8 @@ internal sealed class NodeLink(NodeSettings settings, INetworkPort network) : IN
     {
         if (to == _self)
         {
+            foreach (BatchBody body in message.Bodies)
+                body.Shared();
             Receive(_self, message, trafficClass);
             return SendResult.Accepted;
         }

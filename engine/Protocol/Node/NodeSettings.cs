@@ -231,6 +231,9 @@ public sealed record ReplicaSettings : ConsensusSettings
     /// way.</summary>
     public ByteCount PullBudget { get; init; } = new(long.MaxValue);
 
+    /// <summary>Bytes of bodies in memory up to which applied ones are kept for nodes that lag; 0 to read them all from disk.</summary>
+    public ByteCount RecentBudget { get; init; }
+
     /// <summary>The maximum number of transactions in a leader's log that it has not applied, over all origins. Further references wait at
     /// the leader. 0 means no limit.</summary>
     public int MaxInFlight { get; init; }

@@ -185,6 +185,9 @@ public sealed class BatchOrdering
         }
     }
 
+    /// <summary>All messages that the core has made so far are sent. Needed only if bodies are a <see cref="BodyLoan"/>.</summary>
+    public void OutputSent() => _carried?.OutputSent();
+
     /// <summary>Returns a committed entry as it is to be applied, with its body if that is in memory.</summary>
     /// <returns>Null until a deferred body is durable. Applying frees the body and credits its origin, which would let bodies pile up in
     /// front of a slow disk.</returns>

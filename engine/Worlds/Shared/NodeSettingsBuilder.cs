@@ -97,6 +97,7 @@ public sealed class NodeSettingsBuilder
         MaxInflightBytes = LoadWindows.OfAppends(_experiment, container, _validators.Count),
         StreamBudget = LoadWindows.OfPublisher(container),
         PullBudget = LoadWindows.OfPulls(container),
+        RecentBudget = LoadWindows.OfRecentBodies(_experiment, container),
         CatchUpEntries = LoadWindows.CatchUpEntries(container),
         MaxInFlight = _experiment.Mempool.InFlightScope == InFlightScope.Leader ? _experiment.Mempool.MaxInFlight : 0,
         BodyBudget = _window * Math.Max(1, _origins.Count),

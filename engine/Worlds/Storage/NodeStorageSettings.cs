@@ -1,4 +1,5 @@
 using Aurigraph.Experiment;
+using Aurigraph.Node.Batches;
 using Aurigraph.Node.Ledger;
 using Aurigraph.Storage.Faults;
 using Aurigraph.Storage.Folders;
@@ -42,6 +43,9 @@ public sealed record NodeStorageSettings
 
     /// <summary>Makes requests to the disk fail or hang; null if no faults are injected.</summary>
     public DiskGate? Disk { get; init; }
+
+    /// <summary>Lends the memory of the bodies that are read from the log; null to allocate it.</summary>
+    public BodyPool? Bodies { get; init; }
 
     /// <summary>The database needs room for a few blocks to write at all. Bytes.</summary>
     private const long CacheBytesMin = 1_000_000;

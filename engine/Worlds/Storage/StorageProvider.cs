@@ -63,7 +63,10 @@ public static class StorageProvider
             MissingParts.RequireProtocol(path, folder.Identity.Parts);
             ReplaceLostLog(folder, notes);
             var log = new DurableLogStore(
-                folder, path.Child(LogFolder), segments with { KnownEnd = folder.Identity.Parts.LogEnd }, counters, notes, failed);
+                folder, path.Child(LogFolder), segments with { KnownEnd = folder.Identity.Parts.LogEnd }, counters, notes, failed)
+            {
+                Pool = settings.Bodies,
+            };
             opened.Push(log);
             CheckStateFiles(folder, settings.Engine, log.Begin, notes);
             IStateStore state = OpenState(path, settings, counters, failed);

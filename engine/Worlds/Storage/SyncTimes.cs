@@ -24,7 +24,10 @@ internal sealed class SyncTimes
     public long BusyNanoseconds { get; private set; }
 
     /// <summary>Times a sync until the result is disposed of.</summary>
-    public Running Time(IStoreMachine machine) => new(this, machine, Begin(machine.Nanoseconds));
+    /// <param name="machine">Has the clock.</param>
+    /// <param name="earlierNanoseconds">How long the thread has already waited for the disk to take the bytes that it syncs.</param>
+    public Running Time(IStoreMachine machine, long earlierNanoseconds = 0) =>
+        new(this, machine, Begin(machine.Nanoseconds - earlierNanoseconds));
 
     /// <summary>A sync begins.</summary>
     /// <param name="now">The machine's clock, in nanoseconds.</param>

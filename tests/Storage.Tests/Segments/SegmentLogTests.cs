@@ -98,7 +98,7 @@ public sealed class SegmentLogTests : IDisposable
         log.Commit();
         Segment segment = log.Pin(address[0].Segment);
         Flip(segment.Path, address[0].Offset + 3);
-        CorruptStoreException found = Assert.Throws<CorruptStoreException>(() => log.Read(segment, address[0]));
+        CorruptStoreException found = Assert.Throws<CorruptStoreException>(() => address[0].Read(segment.File, segment.Path));
         Assert.Equal((segment.Path, address[0].Offset), (found.File, found.Offset));
     }
 

@@ -45,7 +45,7 @@ internal sealed partial class DemandModel
     {
         double bytes = origin.Rate * _bytes;
         bool areLarge = bytes >= origin.Groups * PooledBodies.BytesMin;
-        return areLarge && PooledBodies.IncludeSubmissionsTo(_containers[origin.Container].Role, _experiment) ? 0 : bytes;
+        return areLarge && PooledBodies.IncludeSubmissions(_experiment) ? 0 : bytes;
     }
 
     /// <summary>The requests of an origin's clients, in a public protocol.</summary>

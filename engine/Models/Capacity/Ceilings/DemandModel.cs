@@ -73,7 +73,7 @@ internal sealed partial class DemandModel
         OnLoop(demand, receiver, Work.Messages, cost + (packed * _costs.DecompressPerByteNs), follows);
         Charge(demand, from, Work.Messages, messages * _emulationNs, follows);
         demand.Allocated[from] += messages * Cost(NodeCost.AllocationPerMessage);
-        bool isPooled = onWire >= PooledBodies.BytesMin && PooledBodies.AreKeptBy(_containers[to].Role, _experiment.Network);
+        bool isPooled = onWire >= PooledBodies.BytesMin && PooledBodies.AreKept(_experiment.Network);
         double allocatedEach = isPooled ? 0 : onWire * Cost(NodeCost.AllocationPerByte);
         demand.Allocated[to] += messages * (Cost(NodeCost.AllocationPerMessage) + allocatedEach);
         double bytes = messages * onWire;

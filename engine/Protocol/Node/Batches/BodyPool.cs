@@ -1,15 +1,11 @@
 using System.Buffers;
-using System.Runtime.InteropServices;
+using Aurigraph.Ordering.Batches;
 using Aurigraph.Units;
 
 namespace Aurigraph.Node.Batches;
 
-/// <summary>Lends the memory for transactions on their way through a business node. They live just long enough to survive a garbage
-/// collection, which would copy them while all threads stand still. Thread-safe.
-/// <para>A loan counts bytes, because it is cut into parts that go their own ways. Whoever is done with a part returns it, once. Whoever
-/// needs a part for longer than its owner must <see cref="Share"/> it first. The array is reused when all bytes are back.</para>
-/// <para>A part that is never returned does no harm, since the garbage collector then frees the array. So rare paths need not return
-/// anything. Opening a part after its loan has ended throws, and never shows the bytes of another loan.</para></summary>
+/// <summary>Lends the memory for transactions on their way through a node. They live just long enough to survive a garbage collection,
+/// which would copy them while all threads stand still. <see cref="BodyLoan"/> has the rules for its users. Thread-safe.</summary>
 /// <remarks><see cref="ArrayPool{T}"/> would round sizes up to powers of two, and has no limit in bytes.</remarks>
 /// <param name="smallestBytes">Smaller arrays are not lent, because they cost the garbage collector little; at least 1.</param>
 /// <param name="idleBytesMax">The most bytes that wait for reuse; not negative.</param>
@@ -27,6 +23,7 @@ public sealed class BodyPool(int smallestBytes, long idleBytesMax)
     private readonly List<(int Length, byte[] Bytes)> _idle = [];
 
     private long _idleBytes;
+    private Action<byte[]>? _keepIdle;
 
     /// <summary>Whether returned arrays are overwritten, so that a check notices a reader who opened its part in time but reads it too
     /// late.</summary>
@@ -40,25 +37,22 @@ public sealed class BodyPool(int smallestBytes, long idleBytesMax)
             return GC.AllocateUninitializedArray<byte>(length);
         // The spare eighth lets a new array serve slightly larger loans later.
         byte[] bytes = TakeIdle(length) ?? GC.AllocateUninitializedArray<byte>((int)Math.Min(Array.MaxLength, length + (length / 8L)));
-        return new Loan(this, bytes, length).Memory;
+        return new BodyLoan(bytes, length, _keepIdle ??= KeepIdle).Memory;
     }
 
     /// <summary>Makes a part last until it is returned once more. Does nothing for memory that no pool has lent.</summary>
     /// <exception cref="ObjectDisposedException">The loan has ended.</exception>
-    public static void Share(ReadOnlyMemory<byte> part) => LoanOf(part)?.Owe(part.Length);
+    public static void Share(ReadOnlyMemory<byte> part) => BodyLoan.Share(part);
 
     /// <summary>Gives a part back. Does nothing for memory that no pool has lent.</summary>
     /// <exception cref="ObjectDisposedException">The loan has ended.</exception>
-    public static void Return(ReadOnlyMemory<byte> part) => LoanOf(part)?.Owe(-part.Length);
+    public static void Return(ReadOnlyMemory<byte> part) => BodyLoan.Return(part);
 
     /// <summary>Gives back a frame, except for the parts of it that the caller has passed on.</summary>
     /// <param name="frame">The frame, which may be memory that no pool has lent.</param>
     /// <param name="passedBytes">The size of those parts together, from 0 to the size of the frame.</param>
     /// <exception cref="ObjectDisposedException">The loan has ended.</exception>
     public static void ReturnAllBut(ReadOnlyMemory<byte> frame, int passedBytes) => Return(frame[passedBytes..]);
-
-    private static Loan? LoanOf(ReadOnlyMemory<byte> part) =>
-        !part.IsEmpty && MemoryMarshal.TryGetMemoryManager<byte, Loan>(part, out Loan? loan) ? loan : null;
 
     /// <summary>Takes the smallest array that fits; null if there is none, or if it would waste too much.</summary>
     private byte[]? TakeIdle(int length)
@@ -95,47 +89,5 @@ public sealed class BodyPool(int smallestBytes, long idleBytesMax)
         _idle.RemoveAt(place);
         _idleBytes -= bytes.Length;
         return bytes;
-    }
-
-    /// <summary>Each loan is an object of its own, so the parts of an ended loan cannot reach the array any more.</summary>
-    private sealed class Loan(BodyPool pool, byte[] bytes, int length) : MemoryManager<byte>
-    {
-        private readonly int _length = length;
-        private byte[]? _bytes = bytes;
-        private long _owed = length;
-
-        private byte[] Bytes => Volatile.Read(ref _bytes) ?? throw Ended();
-
-        public void Owe(long change)
-        {
-            long owed = Interlocked.Add(ref _owed, change);
-            if (owed < 0 || owed - change <= 0)
-                throw Ended();
-            if (owed == 0)
-                pool.KeepIdle(Interlocked.Exchange(ref _bytes, null) ?? throw Ended());
-        }
-
-        public override Span<byte> GetSpan() => Bytes.AsSpan(0, _length);
-
-        public override MemoryHandle Pin(int elementIndex = 0) => Bytes.AsMemory(elementIndex).Pin();
-
-        /// <summary>The handle belongs to the array, and unpins it itself.</summary>
-        public override void Unpin()
-        {
-        }
-
-        protected override bool TryGetArray(out ArraySegment<byte> segment)
-        {
-            segment = new ArraySegment<byte>(Bytes, 0, _length);
-            return true;
-        }
-
-        /// <summary>A loan ends with the return of its last byte.</summary>
-        protected override void Dispose(bool disposing)
-        {
-        }
-
-        private static ObjectDisposedException Ended() =>
-            new(nameof(BodyPool), "The bytes of transactions were used after they had been returned to their pool.");
     }
 }

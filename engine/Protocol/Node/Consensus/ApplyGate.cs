@@ -1,5 +1,6 @@
 using Aurigraph.Node.Ledger;
 using Aurigraph.Ordering;
+using Aurigraph.Ordering.Batches;
 using Aurigraph.Units;
 
 namespace Aurigraph.Node.Consensus;
@@ -24,7 +25,11 @@ internal sealed class ApplyGate(BatchOrdering ordering, LedgerApplier ledger)
         if (_waiting.Count == 0)
             return;
         while (_waiting.TryPeek(out BacklogEntry next) && ordering.ToApply(next.Entry) is { } entry)
+        {
+            // Like a body that the ledger reads from disk, it is returned when the entry has been applied.
+            BatchPayload.BodyOf(entry)?.Shared();
             ledger.Add(_waiting.Dequeue() with { Entry = entry });
+        }
         ledger.Work();
     }
 }

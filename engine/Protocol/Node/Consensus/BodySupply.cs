@@ -40,7 +40,8 @@ internal sealed class BodySupply(Action<BatchReference> find, Func<BatchBody, bo
     }
 
     /// <summary>Keeps the next place for a body that was found.</summary>
-    /// <returns>Takes the body, now or once it is read; null if it was compacted meanwhile.</returns>
+    /// <returns>Takes the body, now or once it is read; null if it was compacted meanwhile. It also takes over
+    /// one reference to the bytes.</returns>
     public Action<BatchBody?> Expect(BatchReference reference)
     {
         var place = new Place(reference);
@@ -78,7 +79,7 @@ internal sealed class BodySupply(Action<BatchReference> find, Func<BatchBody, bo
         {
             if (first.Body is { } body && !trySend(body))
                 return false;
-            _ahead.Dequeue();
+            _ahead.Dequeue().Body?.Return();
             _aheadBytes -= first.Reference.Bytes;
             _known.Remove(first.Reference.Id);
         }

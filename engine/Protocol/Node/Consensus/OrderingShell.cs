@@ -14,6 +14,8 @@ namespace Aurigraph.Node.Consensus;
 
 /// <summary>Connects the ordering rules of a validator to the outside. Passes them messages, and carries out what they decide: sends
 /// messages, uses disk and CPU, and sets timers. Their results come back on the validator's actor.</summary>
+/// <remarks>A message and a read bring a reference to the bytes of their body, which is returned once the rules have seen it. Work on
+/// another thread takes a reference of its own, because the rules may drop the body meanwhile.</remarks>
 internal sealed class OrderingShell
 {
     private readonly NodeSettings _settings;
@@ -22,6 +24,7 @@ internal sealed class OrderingShell
     private readonly IOrderingCore _core;
     private readonly BatchOrdering _ordering;
     private readonly MembershipPlanner _members;
+    private readonly RecentBodies _recent;
     private readonly IActorRef _self;
     private readonly ActorTimer[] _timers;
     private readonly PullAnswers _answers;
@@ -30,11 +33,11 @@ internal sealed class OrderingShell
 
     public OrderingShell(
         NodeSettings settings, NodePorts ports, NodeLink link, IOrderingCore core, BatchOrdering ordering, MembershipPlanner members,
-        IActorContext context)
+        RecentBodies recent, IActorContext context)
     {
         (_settings, _ports, _link, _core, _ordering, _members) = (settings, ports, link, core, ordering, members);
         _life = settings.DiskGeneration;
-        _self = context.Self;
+        (_recent, _self) = (recent, context.Self);
         _answers = new PullAnswers(settings, link, context, (asker, reference) => ordering.BodiesRequested(asker, [reference]));
         _timers = [.. Enum.GetValues<OrderingTimer>().Select(t => new ActorTimer(context, () => TimerElapsed(t)))];
     }
@@ -50,6 +53,7 @@ internal sealed class OrderingShell
         {
             case BodyPush push:
                 _ordering.BodyReceived(push.Body, push.Pulled, Now);
+                push.Body.Return();
                 return true;
             case BodySkipped skipped:
                 _ordering.BodySkipped(skipped.Id, Now);
@@ -59,6 +63,7 @@ internal sealed class OrderingShell
                 return true;
             case Proposal proposal:
                 _ordering.ProposalReceived(from, proposal.References, proposal.Body, Now);
+                proposal.Body?.Return();
                 return true;
             case DiskGenerationNotice notice:
                 _members.Announced(from, notice.DiskGeneration, notice.IsFounded, Now);
@@ -84,7 +89,7 @@ internal sealed class OrderingShell
                 break;
             case StoreBody store:
                 _core.OtherWritesInProgress(++_bodyWrites);
-                _ports.Log.AppendBody(store.Held.Body, _self, output);
+                _ports.Log.AppendBody(store.Held.Body.Shared(), _self, output);
                 break;
             case DropBody drop:
                 _ports.Log.DropBody(drop.Id);
@@ -92,11 +97,14 @@ internal sealed class OrderingShell
             case FetchBody fetch:
                 Fetch(fetch.Reference);
                 break;
+            case SendStoredBody send when _recent.Find(send.Reference.Id) is { } recent:
+                _answers.Expect(send.To, send.Reference)(recent.Shared());
+                break;
             case SendStoredBody send:
                 Read(send.Reference, _answers.Expect(send.To, send.Reference));
                 break;
             case SendBody send:
-                _answers.Expect(send.To, send.Body.Reference)(send.Body);
+                _answers.Expect(send.To, send.Body.Reference)(send.Body.Shared());
                 break;
             case AskOwnOrigin ask:
                 _link.Origin.Tell(new Received(ask.Asker, new BodyPull(ask.References)));
@@ -127,6 +135,7 @@ internal sealed class OrderingShell
     public void Complete(StoreBody store)
     {
         _core.OtherWritesInProgress(--_bodyWrites);
+        store.Held.Body.Return();
         _ordering.BodyStored(store.Held, Now);
     }
 
@@ -166,19 +175,20 @@ internal sealed class OrderingShell
     private void Hash(HeldBody held, ComputeJob job)
     {
         bool isValid = true;
+        BatchBody body = held.Body.Shared();
         _ports.Compute.Run(
-            job with { Work = (_, _) => isValid = held.Body.MatchesDigest },
-            _self, new Continuation(() => _ordering.BodyChecked(held, isValid, Now)));
+            job with { Work = (_, _) => isValid = body.MatchesDigest }, _self, new Continuation(() => EndCheck(held, isValid)));
     }
 
     private void CheckSignaturesOf(HeldBody held)
     {
         (BatchReference batch, OriginSettings origin) = (held.Reference, _settings.Origin);
+        BatchBody body = held.Body.Shared();
         bool usesGroupRule = _ports.GroupRule.AppliesToBatches;
         SignatureCheck? check = held.Body.IsMaterialised && _ports.Signatures is { } verifier
             ? new SignatureCheck(verifier, (int)origin.TransactionBytes, usesGroupRule)
             : null;
-        SignatureCheck.Verdicts? verdicts = check?.Add(held.Body.Payload.Content, batch.Count);
+        SignatureCheck.Verdicts? verdicts = check?.Add(body.Payload.Content, batch.Count);
         bool inGroups = usesGroupRule && origin.GainsFromSignatureGroups;
         int threads = inGroups ? SignatureGroups.ThreadsFor(batch.Count, origin.VerifyParallelism) : origin.VerifyParallelism;
         _ports.Compute.Run(
@@ -186,10 +196,20 @@ internal sealed class OrderingShell
             {
                 ChecksInGroups = inGroups,
             },
-            _self, new Continuation(() => _ordering.BodyChecked(held, verdicts?.AllValid ?? true, Now)));
+            _self, new Continuation(() => EndCheck(held, verdicts?.AllValid ?? true)));
     }
 
-    private void Fetch(BatchReference reference) => Read(reference, body => _ordering.BodyFetched(reference, body, Now));
+    private void EndCheck(HeldBody held, bool isValid)
+    {
+        held.Body.Return();
+        _ordering.BodyChecked(held, isValid, Now);
+    }
+
+    private void Fetch(BatchReference reference) => Read(reference, body =>
+    {
+        _ordering.BodyFetched(reference, body, Now);
+        body?.Return();
+    });
 
     /// <summary>Reads a body from disk. The result is null if the body was compacted.</summary>
     private void Read(BatchReference reference, Action<BatchBody?> next) =>

@@ -7,6 +7,7 @@ using Aurigraph.Node.Snapshots;
 using Aurigraph.Node.Streaming;
 using Aurigraph.Node.Wire;
 using Aurigraph.Ordering;
+using Aurigraph.Ordering.Batches;
 using Aurigraph.Ordering.Members;
 using Aurigraph.Units;
 
@@ -25,6 +26,7 @@ internal sealed class ReplicaActor : UntypedActor, ICoreEnvironment
     private readonly CoreDriver _driver;
     private readonly BatchOrdering _ordering;
     private readonly MembershipPlanner _members;
+    private readonly RecentBodies _recent;
     private readonly OrderingShell _shell;
     private readonly ClientOperations _operations;
     private readonly ReplicaLog _log;
@@ -65,15 +67,16 @@ internal sealed class ReplicaActor : UntypedActor, ICoreEnvironment
             ReportGeneration(state);
 
         OrderingSettings rules = settings.Ordering;
-        _ordering = new BatchOrdering(rules, _core, new BodyMemory(ports.Memory), ports.Clock.Now, ProcessOutput);
+        _recent = new RecentBodies(ports.Memory, settings.Replica.RecentBudget, settings.Slowdown);
+        _ordering = new BatchOrdering(rules, _core, _recent, ports.Clock.Now, ProcessOutput);
         _members = new MembershipPlanner(rules, _core, settings.DiskGeneration.Founders!.Count == 0, ProcessOutput);
-        _shell = new OrderingShell(settings, ports, link, _core, _ordering, _members, Context);
+        _shell = new OrderingShell(settings, ports, link, _core, _ordering, _members, _recent, Context);
         _operations = new ClientOperations(settings.Self, _core, ports.Clients, settings.Slowdown);
         _log = new ReplicaLog(settings, ports, _core, _ordering, Self, _driver.Complete);
         _applyGate = new ApplyGate(_ordering, _ledger);
         _states = new StateTransfer(settings, ports, link, _core, Context, _ledger);
         _finality = new FinalityNotices(settings.Self, _core, link);
-        _stream = new StreamPublisher(settings, ports, link, _core, Context, state.Applied, _states);
+        _stream = new StreamPublisher(settings, ports, link, _core, Context, state.Applied, _states, _recent);
         _checkTimer = new ActorTimer(Context, CheckTimeouts);
         _gathering = new ActorTimer(Context, () => { });
         _endOfInbox = new Continuation(() => _isEndQueued = false);
@@ -182,7 +185,13 @@ internal sealed class ReplicaActor : UntypedActor, ICoreEnvironment
         if (_settings.Replica.GathersInbox && !_core.IsDrained && !ReferenceEquals(message, _endOfInbox))
             QueueEndOfInbox();
         else
-            _driver.ProcessOutput();
+            SendOutput();
+    }
+
+    private void SendOutput()
+    {
+        _driver.ProcessOutput();
+        _ordering.OutputSent();
     }
 
     private void OnReceived(NodeId from, NetworkMessage message)
@@ -223,6 +232,19 @@ internal sealed class ReplicaActor : UntypedActor, ICoreEnvironment
         _operations.Answer(applied);
         _ordering.EntryApplied(entry, now);
         _finality.Applied(applied);
+        if (BatchPayload.BodyOf(entry) is not { } body)
+            return;
+        _recent.Add(entry.Index, body);
+        body.Return();
+        if (_recent.IsReviewDue)
+            ReviewRecentBodies();
+    }
+
+    /// <summary>Followers pull bodies from the leader, and subscribers get them with the committed stream.</summary>
+    private void ReviewRecentBodies()
+    {
+        IEnumerable<NodeId> followers = _core.IsLeading ? _settings.Validators.Where(node => node != _settings.Self) : [];
+        _recent.Review(followers.Select(node => (node, _core.ConfirmedBy(node).Next)).Concat(_stream.Positions), _ports.Clock.Now);
     }
 
     /// <summary>Carries out what the ordering rules decided.</summary>
@@ -345,6 +367,7 @@ internal sealed class ReplicaActor : UntypedActor, ICoreEnvironment
         if ((_isEndQueued || _gathering.IsRunning) && !_core.IsLeading)
             _driver.ProcessOutput();
         _stream.KeepAlive();
+        ReviewRecentBodies();
         _states.CheckCatchUps(node => node.Role == NodeRole.Validator ? _core.ConfirmedBy(node) : _stream.CreditedBy(node));
         _log.Reconsider(_stream.Claims.Concat(_states.Claims));
         _ordering.CheckTimeouts(_ports.Clock.Now, () => _ports.Log.Recover().Bodies);

@@ -72,6 +72,8 @@ internal sealed class ReplicaLog
         foreach (LogEntry entry in write.Entries)
             _memory.Take(entry);
         var whole = new LogWrite(write, _ordering.EntriesAppended(write.Entries));
+        foreach (HeldBody held in whole.Bodies)
+            held.Body.Shared();
         if (_held is not null)
             _held.Enqueue(whole);
         else
@@ -125,6 +127,8 @@ internal sealed class ReplicaLog
     {
         DurableWrite write = stored.OfCore;
         _ordering.EntriesStored(write.Entries, stored.Bodies);
+        foreach (HeldBody held in stored.Bodies)
+            held.Body.Return();
         if (write.Entries.Count > 0)
             _ports.Probe.On(new Durable(_settings.Self, write.Entries));
         _stored(write);
@@ -135,5 +139,5 @@ internal sealed class ReplicaLog
 
 /// <summary>What one sync of the log makes durable.</summary>
 /// <param name="OfCore">What the consensus core has handed out.</param>
-/// <param name="Bodies">The deferred bodies of its entries.</param>
+/// <param name="Bodies">The deferred bodies of its entries. The write has a reference to the bytes of each.</param>
 internal sealed record LogWrite(DurableWrite OfCore, HeldBody[] Bodies);

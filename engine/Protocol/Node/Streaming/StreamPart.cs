@@ -70,8 +70,15 @@ internal sealed class StreamPart
     /// <summary>Keeps the bodies in memory until one more call of <see cref="Release"/>.</summary>
     public void Hold() => _holders++;
 
-    /// <summary>Returns the bytes of bodies that leave memory: all of them for the last holder, otherwise 0.</summary>
-    public long Release() => --_holders == 0 ? BodyBytes : 0;
+    /// <summary>Returns the bytes of bodies that leave memory: all of them for the last holder, otherwise 0. The last holder also gives
+    /// them back to their pool.</summary>
+    public long Release()
+    {
+        if (--_holders > 0)
+            return 0;
+        Message.ReturnBodies();
+        return BodyBytes;
+    }
 
     private void CheckDigests() =>
         IsInvalid = Entries.Any(e => e.Payload is BatchPayload { Body: { IsMaterialised: true } body } && !_own.IsIntact(body));

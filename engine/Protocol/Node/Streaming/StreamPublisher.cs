@@ -1,4 +1,5 @@
 using Akka.Actor;
+using Aurigraph.Node.Consensus;
 using Aurigraph.Node.Ledger;
 using Aurigraph.Node.Ports;
 using Aurigraph.Node.Snapshots;
@@ -10,12 +11,12 @@ using Aurigraph.Units;
 namespace Aurigraph.Node.Streaming;
 
 /// <summary>Sends the committed stream from a validator to its subscribers, within their credit. Collects entries briefly and sends them
-/// together. Subscribers that fall behind are served from disk, one message at a time.</summary>
+/// together. Subscribers that fall behind are served from the recent bodies, or from disk, one message at a time.</summary>
 /// <remarks>No subscriber can hurt the validator: what is on its way to one is limited to a share of the validator's memory, and what the
 /// log keeps for one is only a <see cref="LogClaim"/>.</remarks>
 internal sealed class StreamPublisher(
     NodeSettings settings, NodePorts ports, NodeLink link, IOrderingCore core, IActorContext context, LogIndex applied,
-    StateTransfer states)
+    StateTransfer states, RecentBodies recent)
 {
     private static readonly Duration KeepAliveInterval = Duration.FromMilliseconds(500);
 
@@ -52,6 +53,10 @@ internal sealed class StreamPublisher(
     public IEnumerable<LogClaim> Claims => _subscribers.Values
         .Where(s => s.FirstUnsent >= core.FirstIndex && ports.Clock.Now - s.AliveAt < LogClaim.Patience * settings.Slowdown)
         .Select(s => new LogClaim(IsSilent(s) ? core.FirstIndex : s.FirstUnsent));
+
+    /// <summary>The subscribers that get bodies, each with the first entry that has not been sent to it.</summary>
+    public IEnumerable<(NodeId Node, LogIndex Next)> Positions =>
+        _subscribers.Values.Where(s => s.Content == StreamContent.Full).Select(s => (s.Node, s.FirstUnsent));
 
     /// <summary>The last entry that a subscriber has applied; 0 for a node that is no subscriber.</summary>
     public LogIndex CreditedBy(NodeId node) => _subscribers.GetValueOrDefault(node)?.Credited ?? LogIndex.Zero;
@@ -223,9 +228,14 @@ internal sealed class StreamPublisher(
             long bytes = StreamBatch.BytesOf(entry, subscriber.Content);
             if (!MayTake(subscriber, bytes) || !subscriber.HasRoom(bytes))
                 break;
+            if (subscriber.Content == StreamContent.Full && entry.Payload is BatchPayload { Body: null, Reference: var batch })
+            {
+                if (recent.Find(batch.Id) is { } body)
+                    entry = BatchPayload.Carrying(entry, body);
+                else
+                    missing.Add(batch);
+            }
             subscriber.Add(entry, now);
-            if (subscriber.Content == StreamContent.Full && entry.Payload is BatchPayload { Body: null } batch)
-                missing.Add(batch.Reference);
         }
         return missing;
     }
@@ -262,9 +272,10 @@ internal sealed class StreamPublisher(
         if (subscriber.PendingBytes == 0)
             return true;
         StreamBatch batch = subscriber.Take(_applied, ports.Clock.Now);
-        if (link.Send(subscriber.Node, batch, TrafficClass.Bulk) == SendResult.Accepted)
-            return true;
-        subscriber.Restore(batch);
-        return false;
+        bool isSent = link.Send(subscriber.Node, batch, TrafficClass.Bulk) == SendResult.Accepted;
+        if (!isSent)
+            subscriber.Restore(batch);
+        batch.ReturnBodies();
+        return isSent;
     }
 }

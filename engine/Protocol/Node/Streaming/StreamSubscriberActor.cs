@@ -1,5 +1,4 @@
 using Akka.Actor;
-using Aurigraph.Node.Batches;
 using Aurigraph.Node.Dissemination;
 using Aurigraph.Node.Events;
 using Aurigraph.Node.Ledger;
@@ -235,7 +234,7 @@ internal sealed class StreamSubscriberActor : UntypedActor
     {
         if (entry.Payload is BatchPayload or OperationPayload)
             Complete(entry.Index, StreamBatch.BytesOf(entry, _settings.Follow), BodyBytesOf(entry));
-        BodyPool.Return(StreamBatch.BodyOf(entry));
+        BatchPayload.BodyOf(entry)?.Return();
         OnApplied([entry], committedAt);
     }
 

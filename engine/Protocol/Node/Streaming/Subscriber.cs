@@ -57,20 +57,21 @@ internal sealed class Subscriber(NodeId node, StreamSubscribe subscription, long
     /// <summary>Whether the next message has room for an entry of this size. An empty one always has.</summary>
     public bool HasRoom(long bytes) => PendingBytes == 0 || PendingBytes + bytes <= messageBytesMax;
 
-    /// <summary>Adds an entry to the next message.</summary>
+    /// <summary>Adds an entry to the next message, which takes a reference to the bytes of its body.</summary>
     public void Add(LogEntry entry, VirtualTime committedAt)
     {
         if (_pending.Count == 0)
             PendingSince = committedAt;
         long bytes = StreamBatch.BytesOf(entry, Content);
         _pending.Add(Content == StreamContent.Full ? entry : BatchPayload.WithoutBody(entry));
+        BatchPayload.BodyOf(_pending[^1])?.Shared();
         PendingBytes += bytes;
         _window.Enter(entry.Index, bytes);
         Next = entry.Index.Next;
     }
 
     /// <summary>Adds the bodies to the pending entries that lack them.</summary>
-    /// <param name="bodies">Bodies read from disk, in the order of these entries.</param>
+    /// <param name="bodies">Bodies read from disk, in the order of these entries. The message takes over their references.</param>
     /// <returns>Whether all have their bodies now. If not, the log has dropped some, and the entries are no longer pending.</returns>
     public bool AttachBodies(IReadOnlyList<BatchBody> bodies)
     {

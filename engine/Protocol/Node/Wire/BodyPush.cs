@@ -20,5 +20,8 @@ public sealed class BodyPush(BatchBody body, bool pulled) : NetworkMessage
     public override long HeldSize => Pulled ? WireSize : WireFormat.Frame + WireFormat.Reference + 1;
 
     /// <inheritdoc/>
+    public override IEnumerable<BatchBody> Bodies => [Body];
+
+    /// <inheritdoc/>
     public override ulong TraceHash => Body.Reference.TraceHash;
 }

@@ -1,4 +1,5 @@
 using Aurigraph.Node.Ports;
+using Aurigraph.Ordering.Batches;
 using Aurigraph.Units;
 
 namespace Aurigraph.Node.Wire;
@@ -21,6 +22,10 @@ public sealed class ConsensusMessage(ProtocolMessage message, long diskGeneratio
     /// <summary>Excludes bodies inside appends: they are accounted for once, under <see cref="MemoryAccount.Bodies"/>.</summary>
     public override long HeldSize => WireFormat.Frame + WireFormat.ConsensusHeader +
         (Message is EntryMessage append ? append.Entries.Count * (long)(WireFormat.EntryHeader + WireFormat.Reference) : 0);
+
+    /// <inheritdoc/>
+    public override IEnumerable<BatchBody> Bodies =>
+        Message is EntryMessage append ? append.Entries.Select(BatchPayload.BodyOf).OfType<BatchBody>() : [];
 
     /// <inheritdoc/>
     public override ulong TraceHash => DiskGeneration == 0 ? Message.TraceHash : StableHash.Mix(Message.TraceHash, DiskGeneration);

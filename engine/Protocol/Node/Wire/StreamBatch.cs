@@ -1,4 +1,3 @@
-using Aurigraph.Node.Batches;
 using Aurigraph.Node.Ports;
 using Aurigraph.Ordering.Batches;
 using Aurigraph.Units;
@@ -49,13 +48,15 @@ public sealed class StreamBatch : NetworkMessage
     public override ulong TraceHash =>
         StableHash.Mix(StableHash.Mix(StableHash.Empty, Applied.Value), Entries.Count == 0 ? 0 : Entries[0].Index.Value);
 
-    /// <summary>Gives the frame that this message was decoded from back to its pool, except for the bodies. The node returns each of them
-    /// when it has applied it. Call this once, before the node gets the message.</summary>
-    public void ReturnHeadOf(ReadOnlyMemory<byte> frame) => BodyPool.ReturnAllBut(frame, Entries.Sum(entry => BodyOf(entry).Length));
+    /// <inheritdoc/>
+    public override IEnumerable<BatchBody> Bodies => Entries.Select(BatchPayload.BodyOf).OfType<BatchBody>();
 
-    /// <summary>The bytes of an entry's body; empty if it has none, or if they are not materialised.</summary>
-    internal static ReadOnlyMemory<byte> BodyOf(LogEntry entry) =>
-        entry.Payload is BatchPayload { Body: { } body } ? body.Payload.Content : default;
+    /// <summary>Gives up one reference to the bytes of each body.</summary>
+    internal void ReturnBodies()
+    {
+        for (int i = 0; i < Entries.Count; i++)
+            BatchPayload.BodyOf(Entries[i])?.Return();
+    }
 
     /// <summary>Returns the size of one entry on the wire in bytes.</summary>
     public static long BytesOf(LogEntry entry, StreamContent content) => WireFormat.EntryHeader + entry.Payload switch

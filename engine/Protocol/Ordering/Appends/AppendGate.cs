@@ -184,7 +184,7 @@ internal sealed class AppendGate(
         for (int i = 0; i < append.Entries.Count; i++)
         {
             if (append.Entries[i].Payload is BatchPayload { Body: null, Reference.Id: var id } && bodies.Find(id) is { IsReady: true } held)
-                (entries ??= [.. append.Entries])[i] = BatchPayload.Carrying(append.Entries[i], held.Body);
+                (entries ??= [.. append.Entries])[i] = BatchPayload.Carrying(append.Entries[i], held.Body.Shared());
         }
         return entries is null ? append : append with { Entries = EntrySlice.Of(entries) };
     }

@@ -34,6 +34,18 @@ public sealed record BatchBody(BatchReference Reference, Payload Payload)
     /// <summary>The <see cref="Crc32C"/> of the bytes. It is computed once, for all frames and for the disk.</summary>
     public uint Checksum => _checksum != 0 ? _checksum : _checksum = Crc32C.Of(Payload.Content.Span);
 
+    /// <summary>Adds a reference to the bytes, if they are a <see cref="BodyLoan"/>. Returns this body.</summary>
+    /// <exception cref="ObjectDisposedException">The loan has ended.</exception>
+    public BatchBody Shared()
+    {
+        BodyLoan.Share(Payload.Content);
+        return this;
+    }
+
+    /// <summary>Gives up one reference to the bytes, if they are a <see cref="BodyLoan"/>.</summary>
+    /// <exception cref="ObjectDisposedException">The loan has ended.</exception>
+    public void Return() => BodyLoan.Return(Payload.Content);
+
     /// <summary>Compares reference and payload.</summary>
     public bool Equals(BatchBody? other) => other is not null && Reference == other.Reference && Payload == other.Payload;
 

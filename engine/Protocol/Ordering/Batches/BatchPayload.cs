@@ -25,6 +25,9 @@ public sealed class BatchPayload(BatchReference reference, BatchBody? body) : En
             : body.Carrier = new LogEntry(entry.Term, entry.Index, new BatchPayload(batch.Reference, body));
     }
 
+    /// <summary>Returns the body that an entry carries; null if it has none.</summary>
+    public static BatchBody? BodyOf(LogEntry entry) => (entry.Payload as BatchPayload)?.Body;
+
     /// <summary>Returns the entry without its body.</summary>
     public static LogEntry WithoutBody(LogEntry entry) =>
         entry.Payload is BatchPayload { Body: not null } batch

@@ -3,7 +3,8 @@ using Aurigraph.Units;
 
 namespace Aurigraph.Ordering.Bodies;
 
-/// <summary>Tracks the bodies of a validator: those in memory and those that are durable.</summary>
+/// <summary>Tracks the bodies of a validator: those in memory and those that are durable. It has a reference to the
+/// bytes of each body in memory.</summary>
 internal sealed class BodyTable(IBodyMemory memory)
 {
     [KeptAtRest]
@@ -78,7 +79,7 @@ internal sealed class BodyTable(IBodyMemory memory)
     {
         if (!memory.TryTake(body.Reference.Bytes))
             return null;
-        var held = new HeldBody(body, pulled, now);
+        var held = new HeldBody(body.Shared(), pulled, now);
         _held.Add(body.Reference.Id, held);
         HeldBytes += body.Reference.Bytes;
         _arrivals.Enqueue(held);
@@ -169,6 +170,7 @@ internal sealed class BodyTable(IBodyMemory memory)
         SetDeferral(held, Deferral.None);
         HeldBytes -= held.Reference.Bytes;
         memory.Release(held.Reference.Bytes);
+        held.Body.Return();
         while (_arrivals.TryPeek(out HeldBody? oldest) && oldest.IsReleased)
             _arrivals.Dequeue();
         if (_arrivals.Count > (2 * _held.Count) + 64)

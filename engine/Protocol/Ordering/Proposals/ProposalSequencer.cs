@@ -187,6 +187,7 @@ internal sealed class ProposalSequencer(
                 pending.Clear();
                 return;
             }
+            body?.Shared(); // For the entry.
             pending.Remove(id.Sequence);
             _flight.Enter(next.Count);
             tails.Note(core.Entry(result.Index));

@@ -43,7 +43,7 @@ internal sealed class IncomingLane(
         if (isPacked)
             BodyPool.Return(frame);
         else
-            (last as StreamBatch)?.ReturnHeadOf(frame);
+            last.ReturnHeadOf(frame);
         tally.Received(frame.Length);
         arrivals.Arrived(new Arrival(peer, last, trafficClass, ledger, frame.Length, early));
     }

@@ -54,7 +54,7 @@ internal sealed partial class LiveNode
     }
 
     private BodyPool? PoolOf(ExperimentDefinition experiment, Container container) =>
-        PooledBodies.AreKeptBy(Id.Role, experiment.Network)
+        PooledBodies.AreKept(experiment.Network)
             ? new BodyPool(PooledBodies.BytesMin, _shared.Budget.HeapForLoad.Bytes / IdleBodiesPerHeap / container.Nodes.Count) : null;
 
     private NodeStorageSettings StorageSettingsOf(Container container, NodeSettings settings)

@@ -4,7 +4,7 @@ using Microsoft.Win32.SafeHandles;
 namespace Aurigraph.Storage.Machines;
 
 /// <summary>Makes files and folders durable. Calls the C library itself, because .NET does not report a failed sync on Linux and macOS.
-/// Uses no flags of <c>open</c>: their values depend on the processor.</summary>
+/// The flags of <c>open</c> depend on the processor, so it leaves opening to .NET.</summary>
 internal static partial class FileCalls
 {
     // EINTR and POSIX_FADV_DONTNEED, the same on x86-64 and arm64.
@@ -14,6 +14,28 @@ internal static partial class FileCalls
     // F_FULLFSYNC of macOS, and the errors of file systems that lack it: EINVAL, ENOTTY and ENOTSUP.
     private const int MacFullSync = 51;
     private static readonly int[] MacUnsupported = [22, 25, 45];
+
+    // F_GETFL and F_SETFL of Linux.
+    private const int GetFlags = 3;
+    private const int SetFlags = 4;
+
+    /// <summary>O_DIRECT; 0 where its value is not known.</summary>
+    private static readonly int DirectFlag = (OperatingSystem.IsLinux(), RuntimeInformation.ProcessArchitecture) switch
+    {
+        (true, Architecture.X64) => 0x4000,
+        (true, Architecture.Arm64) => 0x10000,
+        _ => 0,
+    };
+
+    /// <summary>Whether <see cref="TrySetDirect"/> may be called.</summary>
+    public static bool HasDirectWrites => DirectFlag != 0;
+
+    /// <summary>Turns direct I/O on or off for a handle. Returns false if its file system refuses.</summary>
+    public static bool TrySetDirect(SafeFileHandle file, bool isDirect)
+    {
+        int flags = Control(file, GetFlags, 0);
+        return flags >= 0 && Control(file, SetFlags, isDirect ? flags | DirectFlag : flags & ~DirectFlag) == 0;
+    }
 
     /// <summary>Makes all files and folders durable that are on the same file system as a folder. Only for Linux.</summary>
     /// <exception cref="IOException">The sync failed.</exception>
@@ -125,6 +147,9 @@ internal static partial class FileCalls
     // Variable arguments are passed differently on arm64 macOS, so this serves only commands that take none.
     [LibraryImport("libc", EntryPoint = "fcntl", SetLastError = true)]
     private static partial int Control(int file, int command);
+
+    [LibraryImport("libc", EntryPoint = "fcntl")]
+    private static partial int Control(SafeFileHandle file, int command, nint argument);
 
     [LibraryImport("libc", EntryPoint = "opendir", SetLastError = true, StringMarshalling = StringMarshalling.Utf8)]
     private static partial nint OpenFolder(string path);

@@ -53,6 +53,9 @@ internal sealed class LocalFiles : IFileSystem
     }
 
     /// <inheritdoc/>
+    public IDirectWriter? NewDirectWriter() => FileCalls.HasDirectWrites ? new DirectWriter() : null;
+
+    /// <inheritdoc/>
     public IDisposable Lock(string path, bool creates) => creates
         ? new FileStream(path, FileMode.OpenOrCreate, FileAccess.ReadWrite, FileShare.None)
         : new FileStream(path, FileMode.Open, FileAccess.Read, FileShare.None);

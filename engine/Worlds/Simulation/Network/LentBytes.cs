@@ -13,9 +13,8 @@ internal static class LentBytes
 {
     private const long IdleBytesMax = 1 << 20;
 
-    /// <summary>The pool for a node; null if a live node of its role has none.</summary>
-    public static BodyPool? PoolFor(NodeId node) =>
-        node.Role == NodeRole.Business ? new BodyPool(smallestBytes: 1, IdleBytesMax) { Poisons = true } : null;
+    /// <summary>Creates a pool for one node.</summary>
+    public static BodyPool NewPool() => new(smallestBytes: 1, IdleBytesMax) { Poisons = true };
 
     /// <summary>A submission as the node gets it. The client keeps its own bytes.</summary>
     public static TransactionGroup Of(TransactionGroup group, NodeEntry receiver) =>
@@ -24,13 +23,13 @@ internal static class LentBytes
     /// <summary>A message as the node gets it. Each delivery has its own loan, because the network may repeat a message.</summary>
     public static NetworkMessage Of(NetworkMessage message, NodeId from, NodeId to, NodeEntry receiver)
     {
-        if (receiver.Bodies is not { } pool || message is not StreamBatch { Entries.Count: > 0 })
+        if (receiver.Bodies is not { } pool || !message.Bodies.Any())
             return message;
         var encoded = new ArrayBufferWriter<byte>((int)message.WireSize);
         WireCodec.EncodeWhole(from, to, message, encoded);
         Memory<byte> frame = pool.Lend(encoded.WrittenCount);
         encoded.WrittenMemory.CopyTo(frame);
-        var received = (StreamBatch)WireCodec.Decode(frame).Message;
+        NetworkMessage received = WireCodec.Decode(frame).Message;
         received.ReturnHeadOf(frame);
         return received;
     }

@@ -5,7 +5,7 @@ using Aurigraph.Units;
 namespace Aurigraph.Simulation.Storage;
 
 /// <summary>The thread that reads bodies from a node's log, one request after the other. Only blocks that the page cache lacks come from
-/// the disk. So recent bodies cost the disk nothing, and nodes that lag by about the same amount share their reads.</summary>
+/// the disk. So nodes that lag by about the same amount share their reads.</summary>
 /// <param name="disk">The disk.</param>
 /// <param name="node">Index of the node among those that share the disk, from 0.</param>
 /// <param name="cache">The page cache of the node's container.</param>
@@ -21,10 +21,14 @@ internal sealed class LogReader(VirtualDisk disk, int node, LogCache cache, long
     private long _droppedBlocks;
     private long _incarnation;
 
-    /// <summary>A body was written, which leaves it in the cache.</summary>
+    /// <summary>Whether writes leave their bytes in the cache. Those of a synced log pass by it.</summary>
+    public bool CachesWrites { get; init; }
+
+    /// <summary>A body was written.</summary>
     public void OnWritten(LogExtent body)
     {
-        _ = Use(body);
+        if (CachesWrites)
+            _ = Use(body);
         _writtenTo = Math.Max(_writtenTo, body.End);
         long keptFrom = ((_writtenTo / segmentBytes) - CachedSegments) * segmentBytes;
         for (; _droppedBlocks < keptFrom / cache.BlockBytes; _droppedBlocks++)

@@ -8,6 +8,7 @@ using Aurigraph.Node.Ports;
 using Aurigraph.Simulation.Crashes;
 using Aurigraph.Simulation.Files;
 using Aurigraph.Simulation.Ledgers;
+using Aurigraph.Simulation.Network;
 using Aurigraph.Simulation.Peers;
 using Aurigraph.Simulation.World;
 using Aurigraph.Storage;
@@ -55,7 +56,10 @@ internal sealed partial class StoresOnFiles : INodeStores
     {
         (_node, _world, _times, _generator, _diskFailed) = (node, world, new ModelledTimes(hardware), generator, diskFailed);
         _settings = LedgerSetup.WithLedger(settings, Experiment);
-        NodeStorageSettings stored = LedgerSetup.StorageOf(Experiment, node.Container.Definition, _settings);
+        NodeStorageSettings stored = LedgerSetup.StorageOf(Experiment, node.Container.Definition, _settings) with
+        {
+            Bodies = LentBytes.NewPool(),
+        };
         // The model of lookups has the threads, so each lookup reaches it in one piece.
         Settings = stored with { SegmentSize = Experiment.Simulation.SegmentSize, State = stored.State with { ReadThreads = 1 } };
         (_audit, ArchiveAudit) = (new DurabilityAudit(node.Id, world.Actors), new ArchiveAudit(node.Id, world));

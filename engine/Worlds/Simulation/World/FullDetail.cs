@@ -143,7 +143,7 @@ internal sealed class FullDetail
         return ports with
         {
             Network = new EncodingPort(node.Id, ports.Network, _frames, _traffic),
-            Bodies = LentBytes.PoolFor(node.Id),
+            Bodies = LentBytes.NewPool(),
             Compute = new WorkingCompute(ports.Compute, ports.Generator.Derive("jobs"), Actors),
             Probe = node.IsForeign ? ports.Probe : new ProbeChain(ports.Probe, audits),
             Peers = ports.Peers! with { Log = _warnings[node.Id] = new WarningAudit(node, this, ports.Peers.Log) },

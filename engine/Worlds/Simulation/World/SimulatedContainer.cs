@@ -98,10 +98,11 @@ internal sealed class SimulatedContainer : IKernelEvent
     /// <param name="node">Index of the node within the container, from 0.</param>
     /// <param name="segmentBytes">The size of a segment; the same for all nodes.</param>
     /// <param name="costs">A guess: copying from the cache takes as long as copying from a socket.</param>
-    public LogReader NewLogReader(int node, long segmentBytes, CostTable costs)
+    /// <param name="sync">Whether the log is synced.</param>
+    public LogReader NewLogReader(int node, long segmentBytes, CostTable costs, SyncMode sync)
     {
         _logCache ??= new LogCache(LogCache.BlockBytesFor(segmentBytes), () => Memory.CacheRoom);
-        return new LogReader(Disk, OnDisk(node), _logCache, segmentBytes, costs.MessagePerByteNs);
+        return new LogReader(Disk, OnDisk(node), _logCache, segmentBytes, costs.MessagePerByteNs) { CachesWrites = sync == SyncMode.None };
     }
 
     /// <summary>The container's memory at its peak. For a container that never started, the memory that it would have needed.</summary>

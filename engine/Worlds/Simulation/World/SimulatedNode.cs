@@ -98,7 +98,7 @@ internal sealed class SimulatedNode : IOperationTarget
             Cache = parts.Experiment.Storage.Sync == SyncMode.None ? new PageCache(parts.Kernel) : null,
         };
         long segmentBytes = parts.Full is null ? DiskFootprint.SegmentBytes : _experiment.Simulation.SegmentSize.Bytes;
-        _logReader = container.NewLogReader(index, segmentBytes, _experiment.Costs);
+        _logReader = container.NewLogReader(index, segmentBytes, _experiment.Costs, _experiment.Storage.Sync);
         bool isSlim = settings.Self.Role == NodeRole.Slim;
         var hardware = new StoreHardware(
             container.Disk, container.OnDisk(index), isSlim ? null : _threads?.Writer, isSlim ? _threads?.Writer : null, _state,
@@ -495,8 +495,8 @@ internal sealed class SimulatedNode : IOperationTarget
         {
             Pools = Runtime.Pools,
             CheckBytes = _experiment.Crypto.CheckAllocation.Bytes,
-            PoolsMessages = PooledBodies.AreKeptBy(Id.Role, _experiment.Network),
-            PoolsSubmissions = PooledBodies.IncludeSubmissionsTo(Id.Role, _experiment),
+            PoolsMessages = PooledBodies.AreKept(_experiment.Network),
+            PoolsSubmissions = PooledBodies.IncludeSubmissions(_experiment),
         };
         Runtime.Add(threads);
         return threads;

@@ -71,14 +71,14 @@ internal sealed partial class ArchiveLog : IDisposable
     {
         SegmentLog log = _log ??= SegmentLog.Open(_folder, _settings, _counters, SegmentFolder.Empty);
         ArchiveRecords.Write(_record, entry, link);
-        ReadOnlyMemory<byte>? body = (entry.Payload as BatchPayload)?.Body?.Payload.Content;
-        _body[0] = body is { } content ? RecordContent.Of(content) : default;
+        BatchBody? body = BatchPayload.BodyOf(entry);
+        _body[0] = body is null ? default : new RecordContent(body.Payload.Content, body.Checksum);
         (long before, long end) = (log.LastSegment, log.StagedTo);
         long segment = log.Append(RecordKind.Archived, _record.Written, body is null ? [] : _body, _address);
         _body[0] = default;
         if (segment != before)
             Record(before, end);
-        _spans.Add(segment, log.StagedTo - ArchiveRecords.LengthOf(_record.Written.Length, body?.Length), entry, link);
+        _spans.Add(segment, log.StagedTo - ArchiveRecords.LengthOf(_record.Written.Length, body?.Payload.Content.Length), entry, link);
     }
 
     /// <summary>Makes the staged entries durable, and then shows them to readers.</summary>

@@ -1,4 +1,5 @@
 using Akka.Actor;
+using Aurigraph.Node.Batches;
 using Aurigraph.Node.Ledger;
 using Aurigraph.Node.Membership;
 using Aurigraph.Node.Ports;
@@ -65,6 +66,9 @@ internal sealed class DurableLogStore : ILogStore, IDisposable
             return _contents.ToBase();
         }
     }
+
+    /// <summary>Lends the memory of the bodies that are read; null to allocate it.</summary>
+    public BodyPool? Pool { get; init; }
 
     /// <summary>Where the committed records end. Thread-safe.</summary>
     public (long Segment, long Offset) CommittedTo
@@ -204,7 +208,8 @@ internal sealed class DurableLogStore : ILogStore, IDisposable
     {
         try
         {
-            byte[] content = _log.Read(body.Segment, body.Address);
+            Memory<byte> content = Pool?.Lend(body.Address.Length) ?? GC.AllocateUninitializedArray<byte>(body.Address.Length);
+            body.Address.Read(body.Segment.File, body.Segment.Path, content.Span);
             return new BatchBody(body.Reference, new Payload(content.Length, content));
         }
         finally

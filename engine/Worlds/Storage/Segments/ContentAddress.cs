@@ -17,8 +17,15 @@ internal readonly record struct ContentAddress(long Segment, long Offset, int Le
     public byte[] Read(IFile file, string path)
     {
         byte[] content = GC.AllocateUninitializedArray<byte>(Length);
+        Read(file, path, content);
+        return content;
+    }
+
+    /// <summary>The same, into <see cref="Length"/> bytes of the caller.</summary>
+    /// <exception cref="CorruptStoreException">The content is damaged.</exception>
+    public void Read(IFile file, string path, Span<byte> content)
+    {
         if (file.Read(content, Offset) < content.Length || Crc32C.Of(content) != Crc)
             throw new CorruptStoreException(path, Offset, $"a content of {Length} bytes is damaged");
-        return content;
     }
 }

@@ -9,12 +9,12 @@ namespace Aurigraph.Storage.Segments;
 /// with one write and one sync for all of them. A committed record is found again, or opening fails. Of uncommitted records, at most a
 /// prefix is found. Each segment stores where the previous one ends, so that leftovers of a crash are never taken for records; each start
 /// therefore begins a new segment.</para>
-/// <para>Not thread-safe, except for <see cref="Pin"/>, <see cref="Read"/> and <see cref="Unpin"/>. After <see cref="Append"/> or
+/// <para>Not thread-safe, except for <see cref="Pin"/> and <see cref="Unpin"/>. After <see cref="Append"/> or
 /// <see cref="Commit"/> has thrown, only <see cref="Dispose"/> may be called.</para>
 /// <para>Records have no keys and no index, and cannot be deleted individually.</para></summary>
 internal sealed partial class SegmentLog : IDisposable
 {
-    private const int BlockSize = 4096;
+    private const int BlockSize = IDirectWriter.BlockBytes;
     private static readonly byte[] Zeros = new byte[RecordHeader.Size + BlockSize];
 
     private readonly StorePath _folder;
@@ -27,6 +27,10 @@ internal sealed partial class SegmentLog : IDisposable
 
     private readonly StagedBytes _staged;
     private readonly int _blockSize;
+
+    // Null if the log is not synced, because its writes then must not wait for the disk.
+    private readonly IDirectWriter? _direct;
+
     private SegmentNumbers _numbers;
     private Segment _last;
 
@@ -34,6 +38,9 @@ internal sealed partial class SegmentLog : IDisposable
     private long _writtenTo;
     private long _stagedTo;
     private long _durableTo;
+
+    // How long direct writes have waited for the disk since the last sync. It counts as a part of the next one.
+    private long _waitedNanoseconds;
 
     private SegmentLog(StorePath folder, SegmentLogSettings settings, StorageCounters counters, SegmentNumbers numbers)
     {
@@ -46,6 +53,7 @@ internal sealed partial class SegmentLog : IDisposable
         };
         _staged = new StagedBytes(constants.Of(NodeConstant.LogBufferBytes, settings.SegmentBytes));
         _blockSize = constants.Of(NodeConstant.LogBlockBytes, BlockSize);
+        _direct = settings.IsSynced ? folder.Machine.Files.NewDirectWriter() : null;
     }
 
     /// <summary>The numbers of all segments.</summary>
@@ -62,6 +70,10 @@ internal sealed partial class SegmentLog : IDisposable
 
     /// <summary>Where the staged records end in the last segment, bytes.</summary>
     public long StagedTo => _stagedTo;
+
+    /// <summary>The writer of the last segment; null if that is written through the page cache. An oversized segment is, because it
+    /// need not end with a whole block.</summary>
+    private IDirectWriter? Direct => _last.Capacity % BlockSize == 0 ? _direct : null;
 
     /// <summary>Stages a record. Starts a new segment first if the last one has no room for it.</summary>
     /// <param name="kind">What the record contains.</param>
@@ -97,7 +109,7 @@ internal sealed partial class SegmentLog : IDisposable
         Sync();
     }
 
-    /// <summary>Keeps a segment from being removed until <see cref="Unpin"/>.</summary>
+    /// <summary>Keeps a segment from being removed until <see cref="Unpin"/>, so that its contents can be read.</summary>
     public Segment Pin(long number)
     {
         lock (_lock)
@@ -123,10 +135,6 @@ internal sealed partial class SegmentLog : IDisposable
         }
     }
 
-    /// <summary>Reads a content from a pinned segment.</summary>
-    /// <exception cref="CorruptStoreException">The content is damaged.</exception>
-    public byte[] Read(Segment segment, in ContentAddress address) => address.Read(segment.File, segment.Path);
-
     /// <summary>Removes the segments before a number, but stops at the first that is pinned. The records that made them superfluous must be
     /// durable.</summary>
     public void RemoveBefore(long number)
@@ -143,6 +151,7 @@ internal sealed partial class SegmentLog : IDisposable
             foreach (Segment segment in _open.Values)
                 segment.Dispose();
             _open.Clear();
+            _direct?.Dispose();
             _numbers = SegmentNumbers.None;
         }
     }
@@ -182,7 +191,11 @@ internal sealed partial class SegmentLog : IDisposable
         int room = (int)(Math.Min(end, _last.Capacity) - _stagedTo);
         if (room > 0)
             _staged.Add(Zeros.AsMemory(0, room));
-        _staged.WriteTo(_last.File, _writtenTo);
+        if (Direct is { } direct)
+            _waitedNanoseconds += direct.Write(_staged.Finish(), _stagedTo - _writtenTo);
+        else
+            _last.File.Write(_staged.Finish(), _writtenTo);
+        _staged.Clear();
         _counters.Wrote(_stagedTo - _writtenTo);
         _writtenTo = _stagedTo;
     }
@@ -197,7 +210,8 @@ internal sealed partial class SegmentLog : IDisposable
 
     private void SyncFile(Segment segment)
     {
-        using (_counters.SyncTimes.Time(_folder.Machine))
+        using (_counters.SyncTimes.Time(_folder.Machine, _waitedNanoseconds))
             segment.File.Sync();
+        _waitedNanoseconds = 0;
     }
 }

@@ -42,11 +42,16 @@ internal sealed class StagedBytes(long segmentBytes)
         return room;
     }
 
-    /// <summary>Writes the bytes at an offset, and forgets them.</summary>
-    public void WriteTo(IFile file, long offset)
+    /// <summary>Returns all bytes, in pieces that are valid until <see cref="Clear"/>.</summary>
+    public IReadOnlyList<ReadOnlyMemory<byte>> Finish()
     {
         EndPiece();
-        file.Write(_pieces, offset);
+        return _pieces;
+    }
+
+    /// <summary>Forgets the bytes.</summary>
+    public void Clear()
+    {
         _pieces.Clear();
         _start = _end = 0;
     }
