@@ -75,7 +75,7 @@ internal sealed class AppendGate(
         if (_parked.TryPeek(out ParkedAppend? first) && exchange.IsInVain(first.Append, now))
             Clear();
         else
-            exchange.PullFor(_parked, _pace, applied.Index, IsIdle, now);
+            exchange.PullFor(_parked, core.Configuration.AllVoters, _pace, applied.Index, IsIdle, now);
     }
 
     /// <summary>Drops all waiting appends; their leader sends the entries again.</summary>

@@ -18,7 +18,7 @@ internal sealed class BodyExchange(
     private readonly PushDelay _lateness =
         new(Duration.Max(settings.Heartbeat, Duration.FromMilliseconds(10) * settings.Slowdown), settings.Slowdown);
     private readonly CreditTracker _credits = new(settings.Origins, settings.Window);
-    private readonly PullTracker _pulls = new(settings.Window, OrderingSettings.PullsMaxOf(settings.Constants));
+    private readonly PullTracker _pulls = new(settings.Window, OrderingSettings.PullsMaxOf(settings.Constants), settings.Slowdown);
     private readonly SetTimer _creditLater = new(OrderingTimer.Credits, settings.CreditDelay);
     private readonly NodeMap<VirtualTime> _pushedAt = new();
     private VirtualTime _sweptAt = startedAt;
@@ -99,25 +99,31 @@ internal sealed class BodyExchange(
     /// <summary>Forgets the requests for the bodies of parked appends.</summary>
     public void ForgetPulls() => _pulls.Clear();
 
-    /// <summary>Requests the missing bodies of parked appends from the leader, in log order, within the limits on requested bytes and on
-    /// held bytes.</summary>
+    /// <summary>Requests the missing bodies of parked appends, in log order, within the limits on requested bytes and on held
+    /// bytes.</summary>
     /// <param name="appends">The parked appends.</param>
+    /// <param name="voters">The voters, who can supply bodies beside the leader.</param>
     /// <param name="pace">Counts the entries that the search looks at.</param>
     /// <param name="applied">The last applied index.</param>
     /// <param name="isIdle">Whether everything in the log is applied. Applying then frees no memory, so one body may be requested beyond
     /// the budget.</param>
     /// <param name="now">The current time.</param>
-    public void PullFor(Queue<ParkedAppend> appends, SearchPace pace, LogIndex applied, bool isIdle, VirtualTime now)
+    public void PullFor(
+        Queue<ParkedAppend> appends, IReadOnlyList<NodeId> voters, SearchPace pace, LogIndex applied, bool isIdle, VirtualTime now)
     {
-        var missing = new List<BatchReference>();
-        CollectMissing(appends, pace, applied, isIdle, now, missing);
-        if (missing.Count > 0)
-            output(new PullBodies(appends.Peek().Append.From, missing));
+        if (appends.Count == 0)
+            return;
+        var missing = new List<(NodeId Source, BatchReference Reference)>();
+        CollectMissing(appends, voters.Where(voter => voter != settings.Self), pace, applied, isIdle, now, missing);
+        foreach (IGrouping<NodeId, BatchReference> ofSource in missing.GroupBy(pull => pull.Source, pull => pull.Reference))
+            output(new PullBodies(ofSource.Key, [.. ofSource]));
     }
 
     private void CollectMissing(
-        Queue<ParkedAppend> appends, SearchPace pace, LogIndex applied, bool isIdle, VirtualTime now, List<BatchReference> missing)
+        Queue<ParkedAppend> appends, IEnumerable<NodeId> others, SearchPace pace, LogIndex applied, bool isIdle, VirtualTime now,
+        List<(NodeId Source, BatchReference Reference)> missing)
     {
+        NodeId leader = appends.Peek().Append.From;
         Duration grace = _lateness.PullDelay;
         long room = settings.BodyBudget.Bytes - bodies.HeldBytes - _pulls.Bytes;
         foreach (ParkedAppend parked in appends)
@@ -141,18 +147,20 @@ internal sealed class BodyExchange(
                 parked.CompleteAtLosses = null;
                 if ((!waited && !bodies.NeedsPull(reference.Id)) || _pulls.IsPending(reference.Id, now, _lateness))
                     continue;
-                // The memory for a body that was requested before is already reserved.
+                // The memory for a body that was requested before is already reserved. Only the leader is sure to have that body.
+                NodeId? source = leader;
                 if (!_pulls.Contains(reference.Id))
                 {
                     // Nothing goes on without the very first body, so it waits for no other request: that may never be answered.
                     bool blocksAll = isIdle && i == 0 && parked == appends.Peek();
-                    bool fits = _pulls.CanRequest(reference) && (room >= reference.Bytes || (isIdle && _pulls.IsEmpty));
+                    source = _pulls.SourceFor(reference, leader, others, now);
+                    bool fits = source is not null && (room >= reference.Bytes || (isIdle && _pulls.IsEmpty));
                     if (!fits && !blocksAll)
                         return;
                     room -= reference.Bytes;
                 }
-                missing.Add(reference);
-                _pulls.Request(reference, now);
+                missing.Add((source ?? leader, reference));
+                _pulls.Request(reference, source ?? leader, now);
             }
         }
     }

@@ -3,15 +3,22 @@ using Aurigraph.Units;
 
 namespace Aurigraph.Ordering.Bodies;
 
-/// <summary>Tracks requested bodies that have not arrived. Limits the requests and decides when a body may be requested again.
+/// <summary>Tracks requested bodies that have not arrived. Limits the requests, and decides whom to ask and when to ask again.
 /// Pure.</summary>
-/// <param name="limit">The most bytes that are requested at a time.</param>
+/// <remarks>The leader is asked first. A node that lags by more than the limit also asks the other voters, because the leader's disk
+/// cannot read the whole load while it writes it.</remarks>
+/// <param name="limit">The most bytes that are requested from one validator at a time.</param>
 /// <param name="countMax">The most bodies that are requested at a time.</param>
-internal sealed class PullTracker(ByteCount limit, int countMax)
+/// <param name="slowdown">The factor of a scale model.</param>
+internal sealed class PullTracker(ByteCount limit, int countMax, double slowdown)
 {
     private const int TimesMax = 3;
 
+    /// <summary>A validator that has left a request unanswered is not asked for so long, unless it leads.</summary>
+    private readonly Duration _pause = Duration.FromSeconds(30) * slowdown;
+
     private readonly Dictionary<BatchId, PendingPull> _pending = [];
+    private readonly NodeMap<(long Bytes, VirtualTime PausedUntil)> _sources = new();
     private VirtualTime _lastArrivalAt;
 
     /// <summary>Bytes requested and not yet received.</summary>
@@ -24,8 +31,20 @@ internal sealed class PullTracker(ByteCount limit, int countMax)
     /// <summary>Whether a body was requested and has not arrived.</summary>
     public bool Contains(BatchId id) => _pending.ContainsKey(id);
 
-    /// <summary>Whether one more body may be requested: there is room, or nothing else is requested.</summary>
-    public bool CanRequest(BatchReference reference) => Bytes == 0 || (Bytes + reference.Bytes <= limit.Bytes && _pending.Count < countMax);
+    /// <summary>Returns whom to ask for one more body; null if nobody has room. The leader always has when nothing is requested.</summary>
+    /// <param name="reference">The batch.</param>
+    /// <param name="leader">The leader.</param>
+    /// <param name="others">The validators that may be asked too.</param>
+    /// <param name="now">The current time.</param>
+    public NodeId? SourceFor(BatchReference reference, NodeId leader, IEnumerable<NodeId> others, VirtualTime now)
+    {
+        if (_pending.Count >= countMax)
+            return null;
+        bool HasRoom(NodeId source) => _sources[source].Bytes + reference.Bytes <= limit.Bytes;
+        if (Bytes == 0 || HasRoom(leader))
+            return leader;
+        return others.Where(other => HasRoom(other) && now >= _sources[other].PausedUntil).Cast<NodeId?>().FirstOrDefault();
+    }
 
     /// <summary>Whether a requested body may still arrive. The wait starts anew whenever any requested body arrives.</summary>
     public bool IsPending(BatchId id, VirtualTime now, PushDelay lateness) =>
@@ -36,13 +55,15 @@ internal sealed class PullTracker(ByteCount limit, int countMax)
     public bool IsInVain(BatchId id, VirtualTime now, PushDelay lateness) =>
         _pending.TryGetValue(id, out PendingPull asked) && asked.Times >= TimesMax && !IsPending(id, now, lateness);
 
-    /// <summary>Records a request.</summary>
-    public void Request(BatchReference reference, VirtualTime now)
+    /// <summary>Records a request. It replaces an earlier one for the same body, which has got no answer.</summary>
+    public void Request(BatchReference reference, NodeId source, VirtualTime now)
     {
-        int times = _pending.TryGetValue(reference.Id, out PendingPull before) ? before.Times + 1 : 1;
-        if (times == 1)
-            Bytes += reference.Bytes;
-        _pending[reference.Id] = new PendingPull(now, reference.Bytes, times);
+        if (_pending.TryGetValue(reference.Id, out PendingPull before))
+            _sources.At(before.Source).PausedUntil = now + _pause;
+        Forget(reference.Id);
+        _pending[reference.Id] = new PendingPull(now, reference.Bytes, before.Times + 1, source);
+        _sources.At(source).Bytes += reference.Bytes;
+        Bytes += reference.Bytes;
     }
 
     /// <summary>Records that a body arrived.</summary>
@@ -58,15 +79,18 @@ internal sealed class PullTracker(ByteCount limit, int countMax)
         if (!_pending.Remove(id, out PendingPull asked))
             return false;
         Bytes -= asked.Bytes;
+        _sources.At(asked.Source).Bytes -= asked.Bytes;
         return true;
     }
 
     /// <summary>Forgets all requests.</summary>
     public void Clear()
     {
+        foreach (PendingPull asked in _pending.Values)
+            _sources.At(asked.Source).Bytes = 0;
         _pending.Clear();
         Bytes = 0;
     }
 
-    private readonly record struct PendingPull(VirtualTime At, long Bytes, int Times);
+    private readonly record struct PendingPull(VirtualTime At, long Bytes, int Times, NodeId Source);
 }
