@@ -6,6 +6,7 @@ using Aurigraph.Live.Network;
 using Aurigraph.Live.Nodes;
 using Aurigraph.Live.Time;
 using Aurigraph.Node;
+using Aurigraph.Node.Batches;
 using Aurigraph.Node.Events;
 using Aurigraph.Node.Ports;
 using Aurigraph.Node.Wire;
@@ -23,7 +24,7 @@ internal sealed class RoleNode : INetworkPort, IArrivals, INodeProbe
     private long _applied;
     private long _settled;
 
-    public RoleNode(NodeSettings settings, ILogStore log, IStateStore state, IArchive archive, IComputePort compute)
+    public RoleNode(NodeSettings settings, ILogStore log, IStateStore state, IArchive archive, IComputePort compute, BodyPool? bodies = null)
     {
         Settings = settings;
         Entry = new NodeEntry(settings, new NodePorts
@@ -34,6 +35,7 @@ internal sealed class RoleNode : INetworkPort, IArrivals, INodeProbe
             State = state,
             Archive = archive,
             Compute = compute,
+            Bodies = bodies,
             Clock = MonotonicClock.Instance,
             Memory = new CountedMemory(new ByteCount(1L << 30)),
             Generator = new SeededGenerator(1).Derive("node", settings.Self.Key),
@@ -59,7 +61,7 @@ internal sealed class RoleNode : INetworkPort, IArrivals, INodeProbe
     public SocketNetwork Start(ExperimentDefinition experiment, IReadOnlyDictionary<NodeId, RoleNode> neighbours)
     {
         _neighbours = neighbours;
-        SocketNetworkOptions options = SocketOptions(experiment);
+        SocketNetworkOptions options = SocketOptions(experiment) with { Bodies = Entry.Bodies };
         var network = new SocketNetwork(options, this, null, OnNetworkEvent);
         _sockets.Bind(network, network);
         network.Start();

@@ -6,6 +6,7 @@ using Aurigraph.Live.Compute;
 using Aurigraph.Live.Nodes;
 using Aurigraph.Live.Time;
 using Aurigraph.Node;
+using Aurigraph.Node.Batches;
 using Aurigraph.Storage;
 using Aurigraph.Storage.Machines;
 using Aurigraph.Storage.States;
@@ -18,8 +19,12 @@ namespace Aurigraph.Benchmarks.Roles;
 /// keep no accounts and have no disk.</summary>
 internal static class RoleProcess
 {
-    /// <summary>Batches are small while the load rises, so the node under test can be many behind.</summary>
-    private const int BodiesKept = 1_000;
+    /// <summary>Several times what the load lets the node under test lag. With many more, the collections of the stand-ins limit the
+    /// rate.</summary>
+    private const int BodiesKept = 100;
+
+    /// <summary>About what the pool of a validator with 512 MB may keep.</summary>
+    private const long IdleBodyBytes = 40_000_000;
 
     private static readonly TimeSpan Warmup = TimeSpan.FromSeconds(14);
     private static readonly TimeSpan Window = TimeSpan.FromSeconds(10);
@@ -30,10 +35,12 @@ internal static class RoleProcess
     public static void RunNode(Role role, ExperimentDefinition experiment, string folder)
     {
         NodeSettings settings = SettingsOf(experiment, role.Node) with { Accounts = LedgerSetup.AccountsOf(experiment) };
-        NodeStorage storage = StorageProvider.Open(LocalMachine.At(folder), StorageOf(experiment, settings), Fail, TimeProvider.System);
+        var bodies = new BodyPool(PooledBodies.BytesMin, IdleBodyBytes);
+        NodeStorageSettings stored = StorageOf(experiment, settings) with { Bodies = bodies };
+        NodeStorage storage = StorageProvider.Open(LocalMachine.At(folder), stored, Fail, TimeProvider.System);
         using var threads = new ThreadedCompute(Environment.ProcessorCount, Fail);
         var compute = new TimedCompute(threads);
-        var node = new RoleNode(settings, storage.Log, storage.State, storage.Archive, compute);
+        var node = new RoleNode(settings, storage.Log, storage.State, storage.Archive, compute, bodies);
         Start(experiment, [node], Granularity.SubmissionPause, () => node.Applied);
         var clock = Stopwatch.StartNew();
         ThreadUse UseAt(TimeSpan time)

@@ -4,7 +4,7 @@ using Aurigraph.Units;
 namespace Aurigraph.Experiment;
 
 /// <summary>Which bytes a live node reads into reused memory. They cause no garbage collections, in the models as in the node.</summary>
-internal static class PooledBodies
+public static class PooledBodies
 {
     /// <summary>The size of the smallest pooled message, in bytes. A smaller one is read from the buffer of its connection.</summary>
     public const int BytesMin = 16 << 10;
