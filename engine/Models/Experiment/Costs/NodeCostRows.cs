@@ -32,7 +32,7 @@ internal static class NodeCostRows
             { Prior = 100e3, Limits = WholeCheckpoints, IsDrawn = true },
         new(ColdSync, Cpu, Writer, "Additional CPU time of that after a long sleep.") { Prior = 100e3 },
         new(WritePerByte, Cpu, Writer, "CPU time per byte written to a log or an archive.")
-            { Prior = 2, Limits = LogWriter | WholeCheckpoints, IsDrawn = true },
+            { Prior = 0.5, Limits = LogWriter | WholeCheckpoints, IsDrawn = true },
         new(DiskSyncSpread, Number, Nobody, "Sigma of the lognormal time of a sync, whose median is `diskSyncLatency`."),
         new(DiskSyncOvertaking, Number, Nobody,
             "The share of the checkpoint writes in progress that the sync of a log does not wait for, from 0 to 1."),

@@ -27,7 +27,7 @@ internal static class ReferencePriors
         new(NodeCost.BatchConstant, 1.1, CostKey.MessageConstant),
         new(NodeCost.EntryConstant, 0.85, CostKey.MessageConstant),
         new(CostKey.BatchPerTransaction, 0.5, CostKey.ApplyPerTransaction),
-        new(CostKey.MessagePerByte, 0.2, NodeCost.WritePerByte),
+        new(CostKey.MessagePerByte, 1, NodeCost.WritePerByte), // From a profile of a leader instead: both are mostly one copy.
         new(NodeCost.FlushPerByte, 0.4, CostKey.StoreMergePerByte),
         new(NodeCost.ColdHandOver, 1.6, NodeCost.ColdWakeUp),
         new(NodeCost.IdlePerNode, 0.2, NodeCost.IdlePerProcess),
