@@ -9,7 +9,6 @@ public static class LoadWindows
     private const long BodyWindowMin = 64_000;
     private const long StreamWindowMin = 256_000;
     private const long AppendWindowMin = 4_000_000;
-    private const long RecentBodiesMax = 256_000_000;
 
     /// <summary>Bytes of bodies that an origin may have in flight: as the scenario says, or half of the memory left in the tightest
     /// validator container, divided among its nodes and all origins. At most the connection window, at least 64 KB. The other half is for
@@ -60,14 +59,6 @@ public static class LoadWindows
     /// <summary>Bytes of pulled bodies that a validator may have on their way to all others together: a quarter of the memory that it has
     /// left.</summary>
     public static ByteCount OfPulls(Container validators) => new(SparePerNode(validators) / 4);
-
-    /// <summary>Bytes of bodies up to which a validator keeps applied ones for nodes that lag: the half of its memory that the windows of
-    /// the origins may fill but rarely do, less its own mempool, and at most 256 MB.</summary>
-    public static ByteCount OfRecentBodies(ExperimentDefinition experiment, Container validators)
-    {
-        long mempool = experiment.Workload.SubmitTo == NodeRole.Validator ? experiment.Mempool.MaxBytes.Bytes : 0;
-        return new ByteCount(Math.Clamp((SparePerNode(validators) - mempool) / 2, 0, RecentBodiesMax));
-    }
 
     /// <summary>Bytes of appends that a leader may have unanswered to one follower: the connection window. Above 4 MB, it is cut so that
     /// all followers that a majority can do without take at most a quarter of the memory that the leader has left.</summary>

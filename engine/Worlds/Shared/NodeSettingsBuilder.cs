@@ -97,7 +97,8 @@ public sealed class NodeSettingsBuilder
         MaxInflightBytes = LoadWindows.OfAppends(_experiment, container, _validators.Count),
         StreamBudget = LoadWindows.OfPublisher(container),
         PullBudget = LoadWindows.OfPulls(container),
-        RecentBudget = LoadWindows.OfRecentBodies(_experiment, container),
+        RecentBudget = container.Role != NodeRole.Validator ? ByteCount.Zero
+            : ProcessBudget.Of(_experiment, ProcessBudget.ProcessesOf(container).First()).RecentBodies,
         CatchUpEntries = LoadWindows.CatchUpEntries(container),
         MaxInFlight = _experiment.Mempool.InFlightScope == InFlightScope.Leader ? _experiment.Mempool.MaxInFlight : 0,
         BodyBudget = _window * Math.Max(1, _origins.Count),

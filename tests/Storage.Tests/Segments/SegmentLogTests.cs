@@ -85,7 +85,7 @@ public sealed class SegmentLogTests : IDisposable
         using SegmentLog again = Open(seen);
         Assert.Equal(address, seen.Contents);
         Segment segment = again.Pin(address[0].Segment);
-        Assert.Equal(content, again.Read(segment, address[0]));
+        Assert.Equal(content, address[0].Read(segment.File, segment.Path));
         again.Unpin(segment);
     }
 

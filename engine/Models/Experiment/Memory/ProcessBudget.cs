@@ -30,6 +30,11 @@ public sealed record ProcessBudget
     /// <summary>Bytes that the native allocator holds per byte of cache or write buffer.</summary>
     private const double AllocatorFactor = 1.1;
 
+    /// <summary>An array of the pool of bodies is at most so many times as large as its content.</summary>
+    private const double PoolFactor = 1.5;
+
+    private const long RecentBodiesMax = 256_000_000;
+
     // The managed heap without load, including the room for new objects.
     private const long HeapBytes = 28_000_000;
     private const long NodeHeapBytes = 2_500_000;
@@ -129,6 +134,10 @@ public sealed record ProcessBudget
     /// <summary>Most entries that the log of a validator keeps for lagging nodes; above <see cref="RetainedEntries"/>.</summary>
     public required int LogEntries { get; init; }
 
+    /// <summary>Bytes of bodies up to which a validator keeps applied ones for nodes that lag, at most 256 MB. That is the room of the
+    /// origins' windows, which are rarely full, and a part of what its log can never fill.</summary>
+    public required ByteCount RecentBodies { get; init; }
+
     /// <summary>Largest size of a batch: at most <c>batching.maxBytes</c>. A window always lets one batch pass, and a validator holds
     /// it while it arrives, before its memory is counted. So it must be small beside what validators have left for each origin.</summary>
     public static ByteCount BatchBytes(ExperimentDefinition experiment)
@@ -220,7 +229,10 @@ public sealed record ProcessBudget
         double unusedByLogs = containers.Sum(c => UnusedByLog(experiment, c, share));
         double originShare = share + (unusedByLogs / Math.Max(1, origins));
         double lentToCalls = 0.75 * originShare / RoomPerCalls;
-        double unusedByNode = (validators > 0 ? unusedByLogs : share) / nodes.Count;
+        double forRecentBodies = origins > 0 ? 0 : unusedByLogs / 2;
+        double unusedByNode = (validators > 0 ? unusedByLogs - forRecentBodies : share) / nodes.Count;
+        double recentBodies = (forRecentBodies / PoolFactor / Math.Max(1, validators))
+            + containers.Where(c => c.Role == NodeRole.Validator).Select(c => OriginWindowBytes(experiment, c)).DefaultIfEmpty().Min();
         long size = experiment.TransactionBytes;
         long submissionsMin = Math.Clamp(SubmissionsMinBytes / size, 1, SubmissionsMin);
         int logEntries = (int)Math.Clamp(share / LogEntryBytes, LogEntriesMin, int.MaxValue);
@@ -243,6 +255,7 @@ public sealed record ProcessBudget
             // A log is compacted in steps of a quarter, and only behind its checkpoint.
             RetainedEntries = (int)Math.Min(experiment.Consensus.RetainedEntries, logEntries / 1.5),
             LogEntries = logEntries,
+            RecentBodies = new ByteCount((long)Math.Min(RecentBodiesMax, recentBodies)),
         };
     }
 
@@ -316,6 +329,11 @@ public sealed record ProcessBudget
         // Whatever the windows allow, a node refuses bodies beyond its share of what the container has left.
         return Math.Min(windows * 5 / 4, LoadWindows.SparePerNode(container));
     }
+
+    /// <summary>The bodies of origins for which <see cref="InFlightBytes"/> leaves room on a validator.</summary>
+    private static long OriginWindowBytes(ExperimentDefinition experiment, Container container) => Math.Min(
+        LoadWindows.OfBodies(experiment).Bytes * experiment.Deployment.Nodes(experiment.Workload.SubmitTo).Count(),
+        LoadWindows.SparePerNode(container) / 2);
 
     private static long StreamWindows(ExperimentDefinition experiment) => experiment.Deployment.Containers
         .Where(c => c.Role == NodeRole.Business || (c.Role == NodeRole.Slim && experiment.Observers.FanOut is null))

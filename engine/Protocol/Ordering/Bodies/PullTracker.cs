@@ -14,12 +14,12 @@ internal sealed class PullTracker(ByteCount limit, int countMax, double slowdown
 {
     private const int TimesMax = 3;
 
-    /// <summary>A validator that has left a request unanswered is not asked for so long, unless it leads.</summary>
-    private readonly Duration _pause = Duration.FromSeconds(30) * slowdown;
+    /// <summary>A validator that has left a request unanswered is not asked for so long, unless it leads. The pause is short,
+    /// because the validator may only have been late.</summary>
+    private readonly Duration _pause = Duration.FromSeconds(3) * slowdown;
 
     private readonly Dictionary<BatchId, PendingPull> _pending = [];
-    private readonly NodeMap<(long Bytes, VirtualTime PausedUntil)> _sources = new();
-    private VirtualTime _lastArrivalAt;
+    private readonly NodeMap<(long Bytes, VirtualTime AnsweredAt, VirtualTime PausedUntil)> _sources = new();
 
     /// <summary>Bytes requested and not yet received.</summary>
     [field: KeptAtRest(0)]
@@ -46,10 +46,10 @@ internal sealed class PullTracker(ByteCount limit, int countMax, double slowdown
         return others.Where(other => HasRoom(other) && now >= _sources[other].PausedUntil).Cast<NodeId?>().FirstOrDefault();
     }
 
-    /// <summary>Whether a requested body may still arrive. The wait starts anew whenever any requested body arrives.</summary>
+    /// <summary>Whether a requested body may still arrive. The wait starts anew whenever the same validator answers.</summary>
     public bool IsPending(BatchId id, VirtualTime now, PushDelay lateness) =>
         _pending.TryGetValue(id, out PendingPull asked)
-            && now - VirtualTime.Max(asked.At, _lastArrivalAt) < lateness.PullTimeout(asked.Times);
+            && now - VirtualTime.Max(asked.At, _sources[asked.Source].AnsweredAt) < lateness.PullTimeout(asked.Times);
 
     /// <summary>Whether a body was requested as often as makes sense, and the last request got no answer either.</summary>
     public bool IsInVain(BatchId id, VirtualTime now, PushDelay lateness) =>
@@ -69,18 +69,18 @@ internal sealed class PullTracker(ByteCount limit, int countMax, double slowdown
     /// <summary>Records that a body arrived.</summary>
     public void Complete(BatchId id, VirtualTime now)
     {
-        if (Forget(id))
-            _lastArrivalAt = now;
+        if (_pending.TryGetValue(id, out PendingPull asked))
+            _sources.At(asked.Source).AnsweredAt = now;
+        Forget(id);
     }
 
-    /// <summary>Forgets the request for a body. Returns false if there is none.</summary>
-    public bool Forget(BatchId id)
+    /// <summary>Forgets the request for a body, if there is one.</summary>
+    public void Forget(BatchId id)
     {
         if (!_pending.Remove(id, out PendingPull asked))
-            return false;
+            return;
         Bytes -= asked.Bytes;
         _sources.At(asked.Source).Bytes -= asked.Bytes;
-        return true;
     }
 
     /// <summary>Forgets all requests.</summary>

@@ -42,6 +42,7 @@ internal sealed partial class LiveNode
             {
                 RetainedEntries = _shared.Budget.RetainedEntries,
                 EntriesForLaggards = _shared.Budget.LogEntries,
+                RecentBudget = _shared.Budget.RecentBodies,
             },
             Origin = settings.Origin with
             {
