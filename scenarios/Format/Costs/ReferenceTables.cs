@@ -6,7 +6,7 @@ public static class ReferenceTables
     /// <summary>The name of the table that scenarios use by default.</summary>
     public const string Default = "reference";
 
-    /// <summary>The table with which new scenarios start. Unlike the default, it is as it was measured.</summary>
+    /// <summary>The table with which new scenarios start. Unlike the default, it describes the node of this release.</summary>
     internal const string Measured = "skylake-2ghz";
 
     /// <summary>The names that a scenario can pin, such as <c>reference-0.3.0</c>. One of these tables equals the default.</summary>
@@ -15,7 +15,7 @@ public static class ReferenceTables
 
     /// <summary>This release, and the earlier ones whose cost tables still apply. That is judged from the changes to the node, and not
     /// measured. A release that changes the work for a transaction starts the list again.</summary>
-    internal static IReadOnlyList<string> ReleasesWithSameCosts { get; } = ["0.5.0", "0.6.0"];
+    internal static IReadOnlyList<string> ReleasesWithSameCosts { get; } = ["0.6.0"];
 
     /// <summary>The keys <c>version</c> and <c>machine</c> of the default table. It keeps its values when the node changes, because the
     /// factors that users have from <c>calibrate --quick</c> are relative to it.</summary>

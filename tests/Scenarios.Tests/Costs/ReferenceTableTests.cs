@@ -21,14 +21,17 @@ public sealed class ReferenceTableTests
         Assert.Equal(Read("reference-0.4.0").Costs, Reference.Costs);
 
     [Fact]
-    public void The_measured_table_is_the_calibration_that_was_validated()
+    public void The_measured_table_is_the_calibration_that_was_validated_except_for_what_it_marks_as_converted()
     {
-        CostTableContent validated = Read(Path.Combine(RepositoryFolder.Root, "scenarios", "validation", "live", "costs.yaml"));
-        CostTableContent measured = Read(ReferenceTables.Measured);
+        string validatedFile = Path.Combine(RepositoryFolder.Root, "scenarios", "validation", "live", "costs.yaml");
+        (CostTableContent validated, CostTableContent earlier) = (Read(validatedFile), Read($"{ReferenceTables.Measured}-0.5.0"));
+        IEnumerable<string> changed = Catalog.BuiltIn.Find("costs", ReferenceTables.Measured)!.Split('\n')
+            .Except(File.ReadLines(validatedFile)).Where(line => line is not ("" or ['#', ..]) && !line.StartsWith("version:", StringComparison.Ordinal));
 
-        Assert.Equal(validated.Costs, measured.Costs);
-        Assert.Equal(validated.MachineSpeed, measured.MachineSpeed);
-        Assert.Contains(measured.Version!, ReferenceTables.ReleasesWithSameCosts, StringComparer.Ordinal);
+        Assert.Equal(validated.Costs, earlier.Costs);
+        Assert.Equal(validated.MachineSpeed, Read(ReferenceTables.Measured).MachineSpeed);
+        Assert.All(changed, line => Assert.Contains("converted: ", line, StringComparison.Ordinal));
+        Assert.Contains(Read(ReferenceTables.Measured).Version!, ReferenceTables.ReleasesWithSameCosts, StringComparer.Ordinal);
     }
 
     [Theory]

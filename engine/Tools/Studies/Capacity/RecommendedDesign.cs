@@ -110,7 +110,7 @@ internal sealed class RecommendedDesign : IAsyncDisposable
     {
         bool isOfOwners = scenario.Experiment is { Costs.Name: "skylake-2ghz-ssd", Machine: { CoreSpeed: 1, CryptoSpeed: 1 } }
             && !scenario.Overrides.Any(change => change.StartsWith("costs", StringComparison.Ordinal));
-        return (isOfOwners ? Changed(scenario, ["costs=unknown-disk"]) : null) ?? scenario;
+        return (isOfOwners ? Changed(scenario, ["costs=epyc-milan-ssd"]) : null) ?? scenario;
     }
 
     /// <summary>A run keeps its slot to its end. So unless a slot is spare, the search lets the first knees go first.</summary>

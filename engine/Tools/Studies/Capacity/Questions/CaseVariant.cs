@@ -54,7 +54,7 @@ internal sealed record CaseVariant(string Change, LoadedScenario? Written, Loade
         if (scenario.Storage is { Engine: StateEngine.RocksDb, IsOnDisk: true })
             yield return ("LevelDB, which needs free memory for its reads", "storage.engine=leveldb");
         if (scenario.Costs.Name.StartsWith("skylake", StringComparison.Ordinal))
-            yield return ("a faster processor (AMD EPYC)", "processor=reference");
+            yield return ("a faster processor (AMD EPYC)", "processor=epyc-milan");
         foreach (NamedDisk disk in NamedDisk.All)
             yield return (disk.Words, $"disk={disk.Name}");
     }
