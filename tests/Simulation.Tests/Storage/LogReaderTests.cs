@@ -11,15 +11,17 @@ public sealed class LogReaderTests
     private const long Block = 1_000;
 
     private readonly Kernel _kernel = new();
-    private readonly LogReader _reader;
+    private LogReader _reader;
     private long _freeBlocks = 1_000;
 
-    public LogReaderTests()
+    public LogReaderTests() => _reader = WrittenLog(cachesWrites: true);
+
+    [Fact]
+    public void A_synced_log_caches_only_what_was_read()
     {
-        var disk = new VirtualDisk(_kernel, new DiskSettings { Nodes = 1, SyncLatency = Duration.Zero, Bandwidth = new Bandwidth(1e6) });
-        _reader = new LogReader(disk, 0, new LogCache(Block, () => _freeBlocks * Block), 10 * Block, copyPerByteNs: 0);
-        for (int body = 0; body < 65; body++)
-            _reader.OnWritten(new LogExtent(body * Block, Block));
+        _reader = WrittenLog(cachesWrites: false);
+
+        Assert.Equal([1, 1, 2], MillisecondsToRead(64, 64, 63));
     }
 
     [Fact]
@@ -50,6 +52,16 @@ public sealed class LogReaderTests
     [Fact]
     public void The_model_caches_as_many_segments_as_a_real_log() =>
         Assert.Equal(LogReader.CachedSegments, new SegmentLogSettings().CachedSegments);
+
+    private LogReader WrittenLog(bool cachesWrites)
+    {
+        var disk = new VirtualDisk(_kernel, new DiskSettings { Nodes = 1, SyncLatency = Duration.Zero, Bandwidth = new Bandwidth(1e6) });
+        var cache = new LogCache(Block, () => _freeBlocks * Block);
+        var reader = new LogReader(disk, 0, cache, 10 * Block, copyPerByteNs: 0) { CachesWrites = cachesWrites };
+        for (int body = 0; body < 65; body++)
+            reader.OnWritten(new LogExtent(body * Block, Block));
+        return reader;
+    }
 
     private List<int> MillisecondsToRead(params int[] bodies)
     {

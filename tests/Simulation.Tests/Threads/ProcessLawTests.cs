@@ -45,11 +45,11 @@ public class ProcessLawTests
     [Theory]
     [InlineData("workload.transactionSize=20KB", true)]
     [InlineData("workload.transactionSize=250B", false)]
-    public void A_business_node_collects_nothing_for_large_bodies(string size, bool isPooled)
+    public void Nodes_collect_nothing_for_large_bodies(string size, bool isPooled)
     {
         RunResult result = Run("allocationPerByte: 10, collection: 2ms", size, "batching.maxDelay=5ms", "duration=4s").Result;
 
-        Assert.True(Cores(result) > 0);
+        Assert.Equal(isPooled, Cores(result) == 0);
         Assert.Equal(isPooled, Cores(result, container: 1) == 0);
     }
 

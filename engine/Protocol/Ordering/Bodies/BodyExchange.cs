@@ -153,7 +153,7 @@ internal sealed class BodyExchange(
                 {
                     // Nothing goes on without the very first body, so it waits for no other request: that may never be answered.
                     bool blocksAll = isIdle && i == 0 && parked == appends.Peek();
-                    source = _pulls.SourceFor(reference, leader, others, now);
+                    source = blocksAll ? leader : _pulls.SourceFor(reference, leader, others, now);
                     bool fits = source is not null && (room >= reference.Bytes || (isIdle && _pulls.IsEmpty));
                     if (!fits && !blocksAll)
                         return;
