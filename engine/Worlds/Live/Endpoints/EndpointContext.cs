@@ -12,8 +12,6 @@ namespace Aurigraph.Live.Endpoints;
 /// <summary>State shared by the HTTP and gRPC endpoints of one node.</summary>
 internal sealed class EndpointContext : IDisposable
 {
-    private static readonly TimeSpan SampleInterval = TimeSpan.FromSeconds(1);
-
     private readonly ITimer _sampling;
     private readonly CancellationTokenSource _closing = new();
     private readonly Lazy<RecordReader> _records;
@@ -23,14 +21,14 @@ internal sealed class EndpointContext : IDisposable
     {
         View = view;
         Settings = settings;
-        Rates = new RecentRates(settings.Clock, SampleInterval);
+        Rates = new RecentRates(settings.Clock, settings.SampleInterval);
         Peers = new PeerSurvey(this);
         Traces = new SubmissionTraces(view.Id);
         Gate = new ConnectionGate(settings, view.Connections, DescriptorReserve.OfProcess, Refusals);
         _records = new Lazy<RecordReader>(() => new RecordReader(this));
         Intake = new TransactionIntake(this);
         Closing = _closing.Token;
-        _sampling = settings.Clock.CreateTimer(_ => OnTick(), null, TimeSpan.Zero, SampleInterval);
+        _sampling = settings.Clock.CreateTimer(_ => OnTick(), null, TimeSpan.Zero, settings.SampleInterval);
     }
 
     public INodeView View { get; }

@@ -64,6 +64,9 @@ public sealed record EndpointSettings
     /// <summary>Time limit for another node to report its status.</summary>
     public TimeSpan PeerTimeout { get; init; } = TimeSpan.FromMilliseconds(500);
 
+    /// <summary>The time between two looks at the node's rates and connections. It is a second, except in slow motion.</summary>
+    public TimeSpan SampleInterval { get; init; } = TimeSpan.FromSeconds(1);
+
     /// <summary>Time limit for the node to admit or reject a transaction.</summary>
     public TimeSpan SubmissionTimeout { get; init; } = UsualSubmissionTimeout;
 

@@ -42,6 +42,8 @@ internal static class ClusterConfiguration
         IEnumerable<string> seeds = Seeds(experiment.Deployment)
             .Select(addresses.Membership)
             .Select(a => $"\"{protocol}://{SystemName}@{a.Host}:{a.Port.ToString(CultureInfo.InvariantCulture)}\"");
+        // The sockets of members use the thread pool, which is under the quota of a slowed container. So their messages slow down too.
+        string Slowed(int seconds) => FormattableString.Invariant($"{Math.Round(seconds * 1e3 * experiment.Live.HardwareSlowdown)}ms");
         return ConfigurationFactory.ParseString($$"""
             akka {
               actor.provider = cluster
@@ -67,15 +69,15 @@ internal static class ClusterConfiguration
                 seed-nodes = [{{string.Join(", ", seeds)}}]
                 roles = [{{string.Join(", ", nodes.Select(n => $"\"{RoleOf(n)}\""))}}]
                 log-info = off
-                failure-detector.heartbeat-interval = 2s
-                failure-detector.acceptable-heartbeat-pause = 5s
+                failure-detector.heartbeat-interval = {{Slowed(2)}}
+                failure-detector.acceptable-heartbeat-pause = {{Slowed(5)}}
                 failure-detector.monitored-by-nr-of-members = 2
-                unreachable-nodes-reaper-interval = 2s
-                leader-actions-interval = 2s
-                gossip-interval = 3s
+                unreachable-nodes-reaper-interval = {{Slowed(2)}}
+                leader-actions-interval = {{Slowed(2)}}
+                gossip-interval = {{Slowed(3)}}
                 downing-provider-class = "Akka.Cluster.SBR.SplitBrainResolverProvider, Akka.Cluster"
                 split-brain-resolver.active-strategy = keep-majority
-                split-brain-resolver.stable-after = 10s
+                split-brain-resolver.stable-after = {{Slowed(10)}}
                 # On an overloaded machine, members come and go. That is no reason to remove all of them.
                 split-brain-resolver.down-all-when-unstable = off
                 seed-node-timeout = 2s

@@ -50,8 +50,7 @@ internal sealed class ClusterMembership : IAsyncDisposable
     /// <summary>The current members.</summary>
     public MembershipView View { get; } = new();
 
-    /// <summary>On slowed cores, members may keep removing each other after a restart; the cause is not known. Each join uses up much of a
-    /// container's quota, so a longer pause keeps the joins from starving the nodes.</summary>
+    /// <summary>It slows down with the other timers of membership.</summary>
     private TimeSpan RejoinAfter => TimeSpan.FromSeconds(_options.Experiment.Live.HardwareSlowdown);
 
     /// <summary>Checks that the port for membership is free. Akka would report a conflict only in its log.</summary>

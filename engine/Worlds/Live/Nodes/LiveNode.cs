@@ -339,6 +339,7 @@ internal sealed partial class LiveNode : IAsyncDisposable
             RequiresTls = _options.Experiment.Workload.UsesTls,
             TrustsDueTimes = _options.JournalFolder is not null,
             SubmissionTimeout = EndpointSettings.UsualSubmissionTimeout * _options.Experiment.Live.Slowdown,
+            SampleInterval = TimeSpan.FromSeconds(_options.Experiment.Live.HardwareSlowdown),
             StreamAgeMax = _options.Experiment.Live.StreamAgeMax is { } age ? TimeSpan.FromSeconds(age.Seconds) : null,
             OtlpEndpoint = _options.OtlpEndpoint,
             Failed = problem => _log.Fail($"an endpoint failed: {problem}"),

@@ -16,12 +16,17 @@ internal sealed class UsageSampler : IDisposable
     private readonly Lock _gate = new();
     private readonly List<Sampled> _nodes = [];
     private readonly MergeWrites _merges = new();
-    private readonly Timer _timer;
+    private readonly ManualResetEventSlim _stop = new(initialState: false, spinCount: 0);
+    private readonly Thread _thread;
     private long _cpu;
     private RuntimeUse _collector;
 
-    /// <summary>Starts to sample.</summary>
-    public UsageSampler() => _timer = new Timer(_ => Sample(), null, Interval, Interval);
+    /// <summary>Starts to sample. That does not slow down in slow motion, so it has a thread of its own, which no quota limits.</summary>
+    public UsageSampler()
+    {
+        _thread = new Thread(Run) { IsBackground = true, Name = "usage sampler" };
+        _thread.Start();
+    }
 
     /// <summary>Samples a node from now on.</summary>
     /// <returns>Records that the node holds no memory any more. Call it before its journal closes.</returns>
@@ -44,7 +49,18 @@ internal sealed class UsageSampler : IDisposable
     }
 
     /// <inheritdoc/>
-    public void Dispose() => _timer.Dispose();
+    public void Dispose()
+    {
+        _stop.Set();
+        _thread.Join();
+        _stop.Dispose();
+    }
+
+    private void Run()
+    {
+        while (!_stop.Wait(Interval))
+            Sample();
+    }
 
     private void Sample()
     {
