@@ -50,7 +50,8 @@ internal sealed partial class LiveResultBuilder(
             OtherResources:
             [
                 .. hosts.All.GroupBy(h => h.Machine.Hardware).Select(h => MachineCores([.. h])),
-                .. Loops().Concat(EmulatedHosts(containers)).Select(use => use with { Utilisation = Math.Min(1, use.Utilisation) }),
+                .. Loops().Concat(EmulatedHosts(containers).Select(host => host.Use))
+                    .Select(use => use with { Utilisation = Math.Min(1, use.Utilisation) }),
             ]));
         return WithBudgets(result with
         {
@@ -161,11 +162,11 @@ internal sealed partial class LiveResultBuilder(
         };
     }
 
-    /// <summary>The share of a container's cores that some of its nodes used, without the work that was refunded to them.</summary>
+    /// <summary>The share of a container's cores that some of its nodes used, without their work outside its budget.</summary>
     private double CpuUse(UsageSample[] used, double seconds, Container container)
     {
-        double refund = (facts.Emulation?.Refunds.GetValueOrDefault(container.Id) ?? 0) * used.Length / container.Nodes.Count;
-        return Math.Max(0, (used.Sum(u => u.CpuNanoseconds) / (seconds * 1e9)) - refund) / CoresOf(container);
+        double outside = CoresOutsideBudget(container) * used.Length / container.Nodes.Count;
+        return Math.Max(0, (used.Sum(u => u.CpuNanoseconds) / (seconds * 1e9)) - outside) / CoresOf(container);
     }
 
     private double CoresOf(Container container) =>

@@ -123,7 +123,8 @@ internal sealed class RunRecords
     private IEnumerable<Warning> Lateness()
     {
         Duration lateness = _hosts.All.Max(h => h.State.Lateness);
-        if (lateness > LatenessMax)
+        // In slow motion, the driver pauses that much longer between its submissions.
+        if (lateness > LatenessMax * _experiment.Live.HardwareSlowdown)
             yield return new Warning("live.driver-late", FormattableString.Invariant(
                 $"The load driver was up to {lateness.Milliseconds:0} ms late for lack of CPU time. Finality includes it."));
     }

@@ -35,7 +35,7 @@ public sealed class EmulatedHardwareTests : IDisposable
         workload: { submitTo: validator, accounts: { count: 500K, skew: none }, stages: [ { rate: 500/s, for: rest } ] }
         """);
 
-    /// <summary>Why threads cannot get quotas here; null if they can.</summary>
+    /// <summary>Why the quotas cannot be tested here; null if they can.</summary>
     public static string? Obstacle
     {
         get
@@ -44,7 +44,7 @@ public sealed class EmulatedHardwareTests : IDisposable
             {
                 IControlGroup group = ControlGroups.Detect().Make($"aurigraph-test-{Environment.ProcessId}", 1, memory: null);
                 group.Remove();
-                return group.Threads is null ? "Quotas of threads need cgroup v1." : null;
+                return Directory.Exists(CpuGroups) ? null : "These tests read the files of cgroup v1.";
             }
             catch (Exception problem) when (problem is IOException or UnauthorizedAccessException)
             {
@@ -117,6 +117,20 @@ public sealed class EmulatedHardwareTests : IDisposable
         // One core runs 200 such contracts in a second. A busy machine can only lower that.
         Assert.InRange(4 * CommittedTps, 1, 210);
         Assert.Empty(Directory.GetDirectories(CpuGroups, $"aurigraph-{run.Id}-*"));
+    }
+
+    [Requires(typeof(EmulatedHardwareTests))]
+    public async Task Idle_work_neither_adds_to_a_small_budget_nor_uses_it_up()
+    {
+        (await _folder.RunAsProcessAsync(
+        [
+            "run", "live.yaml", "--live", "--emulate-hardware", "--slowdown", "30", "--set", "deployment.containers[0].cores=0.25",
+            "--set", "consensus={electionTimeout: 60ms, heartbeat: 20ms}", "--set", "warmup=200ms", "--set", "duration=700ms",
+            "--set", "batching.maxTransactions=4", "--set", "workload.mix=[{name: serial, share: 100%, cpu: 2ms}]",
+        ])).Exits(0);
+
+        // A quarter of a core runs 125 such contracts in a second. The idle threads of a process need about as much as this budget.
+        Assert.InRange(30 * CommittedTps, 60, 137);
     }
 
     [Requires(typeof(EmulatedHardwareTests))]

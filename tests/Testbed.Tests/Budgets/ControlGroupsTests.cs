@@ -58,6 +58,21 @@ public sealed class ControlGroupsTests : IDisposable
     }
 
     [Fact]
+    public void Threads_get_their_quotas_within_the_group_and_a_released_one_leaves_it()
+    {
+        IControlGroup group = new ControlGroupsV1(_root.FullName).Make("one", 1, null);
+        ThreadGroups threads = group.DivideIntoThreads();
+        group.SetQuota(CpuQuota.OfGroup(2.0 / 100, slowdown: 100));
+        threads.Limit(79, 1.0 / 100);
+        threads.Share(80);
+        threads.Release(81);
+
+        Assert.Equal(("79", "80", "81"), (Read("cpu/one/79/tasks"), Read("cpu/one/tasks"), Read("cpu/tasks")));
+        Assert.Equal(("20000", "1000000"), (Read("cpu/one/cpu.cfs_quota_us"), Read("cpu/one/cpu.cfs_period_us")));
+        Assert.Equal(("4000", "400000"), (Read("cpu/one/79/cpu.cfs_quota_us"), Read("cpu/one/79/cpu.cfs_period_us")));
+    }
+
+    [Fact]
     public void A_quota_is_never_below_the_minimum_of_the_kernel()
     {
         new ControlGroupsV1(_root.FullName).Make("one", 0.001, null);

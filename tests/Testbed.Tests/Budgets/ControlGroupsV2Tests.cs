@@ -36,6 +36,32 @@ public sealed class ControlGroupsV2Tests : IDisposable
     }
 
     [Fact]
+    public void Threads_get_their_quotas_below_the_memory_limit_and_a_released_one_has_none()
+    {
+        IControlGroup group = Make("two", Memory);
+        ThreadGroups threads = group.DivideIntoThreads();
+        group.Enter(78);
+        group.SetQuota(CpuQuota.OfGroup(12.0 / 40, slowdown: 40));
+        threads.Limit(79, 1.0 / 40);
+        threads.Share(80);
+        threads.Release(81);
+
+        Assert.Equal(("81", "max", "64000000"), (Read("two/cgroup.threads"), Read("two/cpu.max"), Read("two/memory.max")));
+        Assert.Equal(("80", "30000 100000"), (Read("two/limited/cgroup.threads"), Read("two/limited/cpu.max")));
+        Assert.Equal(("79", "4000 160000"), (Read("two/limited/79/cgroup.threads"), Read("two/limited/79/cpu.max")));
+
+        GroupFile.Write(_home, "two/limited/cpu.stat", "throttled_usec 7000\n");
+        Assert.Equal(7, group.ThrottledMs);
+
+        threads.Lift();
+        Assert.Equal("max", Read("two/limited/79/cpu.max"));
+
+        _tree.End("78");
+        group.Remove();
+        AssertUnchanged();
+    }
+
+    [Fact]
     public void Limits_stay_until_the_last_run_ends_which_leaves_the_group_as_it_was()
     {
         IControlGroup first = Make("first", Memory), second = Make("second", Memory);

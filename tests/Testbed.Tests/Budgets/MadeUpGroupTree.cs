@@ -3,10 +3,14 @@ using Aurigraph.Testbed.Budgets;
 namespace Aurigraph.Testbed.Tests.Budgets;
 
 /// <summary>Plain folders that follow the rules of cgroup v2: a group with processes enables no controllers and cannot be removed, a group
-/// that enables controllers takes no processes, and a limit needs its controller.</summary>
+/// that enables controllers takes no processes, and a limit needs its controller. A thread moves only among threaded groups and their
+/// parent.</summary>
 internal sealed class MadeUpGroupTree(string home) : IGroupTree
 {
     public const string Enabled = "cgroup.subtree_control";
+    public const string Threads = "cgroup.threads";
+
+    private const string TypeFile = "cgroup.type";
 
     /// <summary>A file that cannot be written.</summary>
     public string? Refused { get; set; }
@@ -20,7 +24,7 @@ internal sealed class MadeUpGroupTree(string home) : IGroupTree
     public void Create(string folder)
     {
         Directory.CreateDirectory(folder);
-        foreach (string file in (string[])[GroupFile.Processes, Enabled, "cgroup.type", "memory.swap.max"])
+        foreach (string file in (string[])[GroupFile.Processes, Threads, Enabled, TypeFile, "memory.swap.max"])
             File.AppendAllText(Path.Combine(folder, file), "");
     }
 
@@ -32,7 +36,9 @@ internal sealed class MadeUpGroupTree(string home) : IGroupTree
             Move(folder, value);
         else if (file is Enabled)
             Enable(folder, value.Split(' '));
-        else if (Words(home, Enabled).Contains(file.Split('.')[0], StringComparer.Ordinal))
+        else if (file is Threads)
+            MoveThread(folder, value);
+        else if (file is TypeFile || Words(Path.GetDirectoryName(folder)!, Enabled).Contains(file.Split('.')[0], StringComparer.Ordinal))
             GroupFile.Write(folder, file, value);
         else
             throw new FileNotFoundException(file);
@@ -40,7 +46,7 @@ internal sealed class MadeUpGroupTree(string home) : IGroupTree
 
     public void Remove(string folder)
     {
-        if (Words(folder, GroupFile.Processes).Length > 0)
+        if (Words(folder, GroupFile.Processes).Length > 0 || Directory.GetDirectories(folder).Length > 0)
             throw new IOException("Device or resource busy");
         Directory.Delete(folder, recursive: true);
     }
@@ -55,7 +61,18 @@ internal sealed class MadeUpGroupTree(string home) : IGroupTree
         }
     }
 
-    private static bool IsRoot(string folder) => !File.Exists(Path.Combine(folder, "cgroup.type"));
+    private static bool IsRoot(string folder) => !File.Exists(Path.Combine(folder, TypeFile));
+
+    private static bool IsThreaded(string folder) => Words(folder, TypeFile) is ["threaded"];
+
+    private static bool HoldsThreads(string folder) => IsThreaded(folder) || Directory.GetDirectories(folder).Any(IsThreaded);
+
+    private static void MoveThread(string folder, string thread)
+    {
+        if (!HoldsThreads(folder))
+            throw new IOException("Operation not supported");
+        File.AppendAllLines(Path.Combine(folder, Threads), [thread]);
+    }
 
     private static void Enable(string folder, string[] changes)
     {
@@ -68,7 +85,7 @@ internal sealed class MadeUpGroupTree(string home) : IGroupTree
 
     private void Move(string folder, string process)
     {
-        if (Words(folder, Enabled).Length > 0)
+        if (Words(folder, Enabled).Length > 0 && !HoldsThreads(folder))
             throw new IOException("Device or resource busy");
         End(process);
         if (string.Equals(process, Ending, StringComparison.Ordinal))

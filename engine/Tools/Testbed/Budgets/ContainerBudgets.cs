@@ -10,10 +10,11 @@ namespace Aurigraph.Testbed.Budgets;
 internal sealed class ContainerBudgets : IDisposable
 {
     /// <summary>A quota that no container reaches.</summary>
-    public const double UnlimitedCores = 1e6;
+    private const double UnlimitedCores = 1e6;
 
     private readonly SortedDictionary<string, IControlGroup> _groups = new(StringComparer.Ordinal);
     private readonly SortedDictionary<string, IControlGroup> _hosts = new(StringComparer.Ordinal);
+    private readonly Dictionary<string, ThreadGroups> _threads = new(StringComparer.Ordinal);
     private readonly ConcurrentDictionary<int, string> _processes = new();
     private readonly List<Warning> _warnings = [];
 
@@ -51,6 +52,8 @@ internal sealed class ContainerBudgets : IDisposable
                     Path.Join(outer, $"aurigraph-{Environment.ProcessId}-{container.Id}"),
                     emulates ? UnlimitedCores : container.Cores * coreShare,
                     deployment.OnMemoryLimit == MemoryLimitAction.Kill ? container.Memory : null);
+                if (emulates)
+                    _threads[container.Id] = _groups[container.Id].DivideIntoThreads();
             }
         }
         catch (Exception problem) when (problem is IOException or UnauthorizedAccessException)
@@ -58,6 +61,7 @@ internal sealed class ContainerBudgets : IDisposable
             Dispose();
             _groups.Clear();
             _hosts.Clear();
+            _threads.Clear();
             Failure = new Warning(Warning.NoBudgets,
                 $"The core and memory limits of containers are not enforced: {problem.Message.TrimEnd('.')}. {system.LimitsAdvice}");
             _warnings.Add(Failure);
@@ -82,6 +86,9 @@ internal sealed class ContainerBudgets : IDisposable
 
     /// <summary>The group around the containers of each emulated host.</summary>
     public IReadOnlyDictionary<string, IControlGroup> Hosts => _hosts;
+
+    /// <summary>The quotas of the threads of each emulated container; empty if no groups could be created.</summary>
+    public IReadOnlyDictionary<string, ThreadGroups> Threads => _threads;
 
     /// <summary>The container of each running process, by its ID. Any thread may read it.</summary>
     public IReadOnlyDictionary<int, string> Processes => _processes;

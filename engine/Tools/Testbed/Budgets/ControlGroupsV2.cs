@@ -13,6 +13,9 @@ internal sealed class ControlGroupsV2(string home, IGroupTree tree) : IControlGr
     /// <summary>Name of the leaf. All runs in one group share it.</summary>
     public const string Leaf = "aurigraph-outside";
 
+    /// <summary>Name of the group that has the CPU quota of a group which is divided into threads.</summary>
+    public const string Limited = "limited";
+
     private const string Enabled = "cgroup.subtree_control";
     private const int NoSuchProcess = 3;
     private const int Busy = 16;
@@ -55,6 +58,15 @@ internal sealed class ControlGroupsV2(string home, IGroupTree tree) : IControlGr
     private static string[] Words(string folder, string file) =>
         File.ReadAllText(Path.Combine(folder, file)).Split([' ', '\n'], StringSplitOptions.RemoveEmptyEntries);
 
+    private static void WriteQuota(IGroupTree tree, string folder, CpuQuota? quota) => tree.Write(folder, "cpu.max",
+        quota is { } limit ? string.Create(CultureInfo.InvariantCulture, $"{limit.Microseconds} {limit.PeriodMicroseconds}") : "max");
+
+    private static void CreateThreaded(IGroupTree tree, string folder)
+    {
+        tree.Create(folder);
+        tree.Write(folder, "cgroup.type", "threaded");
+    }
+
     private void Enable(string[] controllers)
     {
         // Only the root of the whole hierarchy has no type. It may have both processes and controllers.
@@ -71,8 +83,7 @@ internal sealed class ControlGroupsV2(string home, IGroupTree tree) : IControlGr
 
     private void Limit(string folder, double cores, ByteCount? memory)
     {
-        tree.Write(folder, "cpu.max",
-            string.Create(CultureInfo.InvariantCulture, $"{GroupFile.Quota(cores)} {GroupFile.PeriodMicroseconds}"));
+        WriteQuota(tree, folder, CpuQuota.Usual(cores));
         if (memory is not { } limit)
             return;
         tree.Write(folder, "memory.max", limit.Bytes.ToString(CultureInfo.InvariantCulture));
@@ -129,18 +140,50 @@ internal sealed class ControlGroupsV2(string home, IGroupTree tree) : IControlGr
 
     private sealed class Group(ControlGroupsV2 groups, IGroupTree tree, string folder, bool holdsMemory) : IControlGroup
     {
+        private Threads? _threads;
+
         public IEnumerable<string> Folders => [folder];
 
-        public double ThrottledMs => (GroupFile.Counted(folder, "cpu.stat", "throttled_usec") ?? 0) / 1e3;
+        public double ThrottledMs => (GroupFile.Counted(QuotaFolder, "cpu.stat", "throttled_usec") ?? 0) / 1e3;
 
         public long? MemoryKills => holdsMemory ? GroupFile.Counted(folder, "memory.events", "oom_kill") : null;
 
-        public ThreadGroups? Threads => null;
+        private string QuotaFolder => _threads is null ? folder : Path.Combine(folder, Limited);
 
-        public void SetCores(double cores) => groups.Limit(folder, cores, memory: null);
+        public ThreadGroups DivideIntoThreads()
+        {
+            _threads = new Threads(folder, tree);
+            CreateThreaded(tree, QuotaFolder);
+            groups.EnableIn(folder, ["cpu"]);
+            groups.EnableIn(QuotaFolder, ["cpu"]);
+            WriteQuota(tree, folder, null);
+            return _threads;
+        }
+
+        public void SetQuota(CpuQuota? quota) => WriteQuota(tree, QuotaFolder, quota);
 
         public void Enter(int process) => tree.Write(folder, GroupFile.Processes, process.ToString(CultureInfo.InvariantCulture));
 
-        public void Remove() => groups.Remove(folder);
+        public void Remove()
+        {
+            _threads?.RemoveAll();
+            if (_threads is not null && Directory.Exists(QuotaFolder))
+                tree.Remove(QuotaFolder);
+            groups.Remove(folder);
+        }
+    }
+
+    /// <summary>A thread cannot leave the group of its process, which has the memory limit. So the CPU quota is on a threaded group within
+    /// that group, and a released thread stays beside it.</summary>
+    private sealed class Threads(string process, IGroupTree tree)
+        : ThreadGroups(Path.Combine(process, Limited), process, "cgroup.threads", tree)
+    {
+        private readonly IGroupTree _tree = tree;
+
+        public override bool ReleasesFromOuterGroup => false;
+
+        protected override void Create(string folder) => CreateThreaded(_tree, folder);
+
+        protected override void SetQuota(string folder, CpuQuota? quota) => WriteQuota(_tree, folder, quota);
     }
 }

@@ -11,12 +11,6 @@ internal static class GroupFile
     /// <summary>File that lists the controllers which a group can enable. It exists only in version 2.</summary>
     public const string Controllers = "cgroup.controllers";
 
-    /// <summary>Length of a CPU quota period in microseconds.</summary>
-    public const long PeriodMicroseconds = 100_000;
-
-    /// <summary>CPU quota per period in microseconds, at least the kernel's minimum of 1 ms.</summary>
-    public static long Quota(double cores) => Math.Max(1_000, (long)(cores * PeriodMicroseconds));
-
     public static void Write(string folder, string file, string value) => File.WriteAllText(Path.Combine(folder, file), value);
 
     public static void Write(string folder, string file, long value) => Write(folder, file, value.ToString(CultureInfo.InvariantCulture));

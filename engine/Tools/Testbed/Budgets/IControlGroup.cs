@@ -16,11 +16,13 @@ internal interface IControlGroup
     /// <summary>Number of processes killed because the group ran out of memory; null if the kernel does not count them.</summary>
     long? MemoryKills { get; }
 
-    /// <summary>Limits its single threads; null if this version of control groups does not.</summary>
-    ThreadGroups? Threads { get; }
+    /// <summary>Prepares the group for quotas of single threads. Call it at most once, and before <see cref="SetQuota"/>. From then on, the
+    /// quota of the group is certain to apply only to threads that have been limited or shared.</summary>
+    /// <exception cref="IOException">The kernel does not support that.</exception>
+    ThreadGroups DivideIntoThreads();
 
-    /// <summary>Changes its CPU quota, in cores. The quota of a group must never exceed the quota of the group around it.</summary>
-    void SetCores(double cores);
+    /// <summary>Changes its CPU quota; null for none. It must never exceed the quota of the group around it.</summary>
+    void SetQuota(CpuQuota? quota);
 
     /// <summary>Removes the group. All its processes must have ended.</summary>
     void Remove();

@@ -2,40 +2,38 @@ using System.Globalization;
 
 namespace Aurigraph.Testbed.Budgets;
 
-/// <summary>Gives single threads a CPU quota of their own, within a control group of version 1. Not thread-safe.</summary>
-/// <param name="outer">The folder of that group.</param>
-/// <param name="root">The folder of its hierarchy.</param>
-internal sealed class ThreadGroups(string outer, string root)
+/// <summary>Decides for each thread of a control group which CPU quotas apply to it. A new thread has the quotas of the thread that started
+/// it, until it is moved. A thread that has ended is ignored. Not thread-safe.</summary>
+/// <param name="shared">The folder that has the quota of the whole group. The groups of single threads are within it.</param>
+/// <param name="free">A folder to which that quota does not apply.</param>
+/// <param name="members">The file that moves a thread.</param>
+/// <param name="tree">Changes the hierarchy.</param>
+internal abstract class ThreadGroups(string shared, string free, string members, IGroupTree tree)
 {
-    private const string Members = "tasks";
-    private const string Quota = "cpu.cfs_quota_us";
     private const int NoSuchThread = 3;
     private const int Busy = 16;
 
-    /// <summary>The kernel enforces quotas at the ticks of its timer, which are up to this far apart.</summary>
-    private const double SliceMicroseconds = 4_000;
+    /// <summary>Whether a released thread also leaves the quota of the group around this one.</summary>
+    public abstract bool ReleasesFromOuterGroup { get; }
 
-    private const double PeriodMicrosecondsMax = 1_000_000;
+    private string[] Folders => Directory.Exists(shared) ? Directory.GetDirectories(shared) : [];
 
-    private string[] Folders => Directory.Exists(outer) ? Directory.GetDirectories(outer) : [];
-
-    /// <summary>Limits a thread, unless it has ended.</summary>
+    /// <summary>Gives a thread a quota of its own, within the quota of the group.</summary>
     /// <param name="thread">Its ID.</param>
-    /// <param name="cores">Its share of a core; at least 0.001, and less than the quota of the group.</param>
+    /// <param name="cores">Its share of a core; less than the quota of the group.</param>
     public void Limit(int thread, double cores)
     {
-        string folder = Directory.CreateDirectory(FolderOf(thread)).FullName;
-        double period = Math.Min(SliceMicroseconds / cores, PeriodMicrosecondsMax);
-        GroupFile.Write(folder, "cpu.cfs_period_us", (long)Math.Ceiling(period));
-        GroupFile.Write(folder, Quota, (long)Math.Round(period * cores));
+        string folder = FolderOf(thread);
+        Create(folder);
+        SetQuota(folder, CpuQuota.OfThread(cores));
         Move(thread, folder);
     }
 
-    /// <summary>Takes a thread out of the quota of the thread that started it.</summary>
-    public void Exempt(int thread) => Move(thread, outer);
+    /// <summary>Limits a thread only by the quota of the group.</summary>
+    public void Share(int thread) => Move(thread, shared);
 
-    /// <summary>Frees a thread from every quota, so that neither its container nor its host limits it.</summary>
-    public void Release(int thread) => Move(thread, root);
+    /// <summary>Frees a thread from the quota of the group.</summary>
+    public void Release(int thread) => Move(thread, free);
 
     /// <summary>Removes the quota of a thread that has ended, if it had one.</summary>
     public void Forget(int thread)
@@ -43,7 +41,7 @@ internal sealed class ThreadGroups(string outer, string root)
         try
         {
             if (Directory.Exists(FolderOf(thread)))
-                Directory.Delete(FolderOf(thread));
+                tree.Remove(FolderOf(thread));
         }
         catch (IOException busy) when (busy.HResult == Busy)
         {
@@ -51,17 +49,23 @@ internal sealed class ThreadGroups(string outer, string root)
         }
     }
 
-    /// <summary>Lifts the quotas of all threads.</summary>
-    public void Lift() => Array.ForEach(Folders, folder => GroupFile.Write(folder, Quota, -1));
+    /// <summary>Lifts the quotas of all single threads.</summary>
+    public void Lift() => Array.ForEach(Folders, folder => SetQuota(folder, null));
 
-    /// <summary>Removes all quotas. All threads must have ended.</summary>
-    public void RemoveAll() => Array.ForEach(Folders, Directory.Delete);
+    /// <summary>Removes the groups of all single threads. All threads must have ended.</summary>
+    public void RemoveAll() => Array.ForEach(Folders, tree.Remove);
 
-    private static void Move(int thread, string folder)
+    /// <summary>Creates a group for a thread, unless it exists.</summary>
+    protected abstract void Create(string folder);
+
+    /// <summary>Sets the quota of such a group; null for none.</summary>
+    protected abstract void SetQuota(string folder, CpuQuota? quota);
+
+    private void Move(int thread, string folder)
     {
         try
         {
-            GroupFile.Write(folder, Members, thread);
+            tree.Write(folder, members, thread.ToString(CultureInfo.InvariantCulture));
         }
         catch (IOException ended) when (ended.HResult == NoSuchThread)
         {
@@ -69,5 +73,5 @@ internal sealed class ThreadGroups(string outer, string root)
         }
     }
 
-    private string FolderOf(int thread) => Path.Combine(outer, thread.ToString(CultureInfo.InvariantCulture));
+    private string FolderOf(int thread) => Path.Combine(shared, thread.ToString(CultureInfo.InvariantCulture));
 }

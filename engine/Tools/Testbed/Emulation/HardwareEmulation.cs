@@ -8,7 +8,7 @@ using Aurigraph.Units;
 
 namespace Aurigraph.Testbed.Emulation;
 
-/// <summary>Imposes the cores and disks of a scenario on the processes of a live run, from just before the load until the nodes stop.
+/// <summary>Imposes the cores and disks of a scenario on the processes of a live run, from the start of the load until the nodes stop.
 /// With a slowdown of N, every rate is divided by N, so that the scale model saturates where the design does. This is the method of DieCast
 /// (Gupta, Vishwanath and Vahdat, 2008).</summary>
 internal sealed class HardwareEmulation : IAsyncDisposable
@@ -16,6 +16,7 @@ internal sealed class HardwareEmulation : IAsyncDisposable
     private readonly ExperimentDefinition _experiment;
     private readonly ContainerBudgets _budgets;
     private readonly EmulatedCores _cores;
+    private readonly Action<string> _log;
     private readonly DiskSchedule[] _disks;
     private readonly MergeTraffic[] _merges;
     private readonly PeriodicTimer _steps = new(TimeSpan.FromMilliseconds(250));
@@ -27,11 +28,14 @@ internal sealed class HardwareEmulation : IAsyncDisposable
     private readonly List<Container> _starting = [];
     private HashSet<NodeThread> _threads = [];
     private Task? _following;
+    private VirtualTime _coresDue = VirtualTime.Never;
+    private bool _limitsCores;
 
     /// <summary>Prepares the emulation before any node starts.</summary>
     public HardwareEmulation(LiveRunOptions options, ContainerBudgets budgets)
     {
         (_experiment, _budgets, _cores) = (options.Experiment, budgets, new EmulatedCores(options.Experiment, budgets));
+        _log = options.Log;
         _disks = DiskSchedule.All(_experiment, options.ScenarioFile);
         _merges = [.. _disks.Select(disk => new MergeTraffic(disk))];
     }
@@ -40,15 +44,31 @@ internal sealed class HardwareEmulation : IAsyncDisposable
     public IEnumerable<Warning> Gaps => Unenforced().Select(gap => new Warning(Warning.NotEmulated, gap));
 
     /// <summary>What the emulation did.</summary>
-    public EmulationFacts Facts => new(_cores.Refunds, _disks.Max(disk => disk.Overrun.Seconds));
-
-    /// <summary>Measures the idle nodes for a few seconds, and imposes the budgets.</summary>
-    public async Task ImposeAsync(CancellationToken cancellation)
+    public EmulationFacts Facts
     {
-        await _cores.MeasureIdleAsync(cancellation).ConfigureAwait(false);
+        get
+        {
+            lock (_gate)
+            {
+                IReadOnlyList<ThreadUse> threads = _cores.Threads;
+                var used = threads.AggregateBy(t => t.Container, 0.0, (sum, t) => sum + t.Share, StringComparer.Ordinal)
+                    .ToDictionary(c => c.Key, c => c.Value / _experiment.Live.Slowdown, StringComparer.Ordinal);
+                return new(used, _disks.Max(disk => disk.Overrun.Seconds))
+                {
+                    HasQuotas = _budgets.Containers.Count > 0,
+                    BusiestThread = threads is [var busiest, ..] ? busiest : null,
+                };
+            }
+        }
+    }
+
+    /// <summary>Imposes the budgets, except for the cores if those must wait for the first transactions.</summary>
+    public void Impose()
+    {
         lock (_gate)
         {
-            _cores.Impose(_starting);
+            if (EmulatedCores.DelayOf(_experiment) == Duration.Zero)
+                _coresDue = VirtualTime.Zero;
             Array.ForEach(_disks, disk => disk.IsOn = true);
             Step();
             _following = FollowAsync();
@@ -74,7 +94,14 @@ internal sealed class HardwareEmulation : IAsyncDisposable
     }
 
     /// <summary>Takes note of when the load starts, by the monotonic clock.</summary>
-    public void OnLoad(VirtualTime start) => _cores.Compilers.Begin(new(start + _experiment.Warmup, start + _experiment.LoadTime));
+    public void OnLoad(VirtualTime start)
+    {
+        lock (_gate)
+        {
+            _cores.Times.Begin(new(start + _experiment.Warmup, start + _experiment.LoadTime));
+            _coresDue = start + EmulatedCores.DelayOf(_experiment);
+        }
+    }
 
     /// <summary>Lifts the budgets. It may be called again.</summary>
     public async ValueTask DisposeAsync()
@@ -87,7 +114,13 @@ internal sealed class HardwareEmulation : IAsyncDisposable
             return;
         await following.ConfigureAwait(false);
         Array.ForEach(_disks, disk => disk.IsOn = false);
-        _cores.Lift();
+        lock (_gate)
+        {
+            _cores.Times.Count(MonotonicClock.Instance.Now);
+            _cores.Lift();
+            if (_experiment.Live.Slowdown > 1 && _cores.Threads is [{ Share: > 0 }, ..] threads)
+                _log(ThreadUse.Summary(threads));
+        }
     }
 
     private void ChangeStarts(Action change)
@@ -97,7 +130,8 @@ internal sealed class HardwareEmulation : IAsyncDisposable
             change();
             if (_following is null)
                 return;
-            _cores.Impose(_starting);
+            if (_limitsCores)
+                _cores.Impose(_starting);
             Step();
         }
     }
@@ -114,31 +148,37 @@ internal sealed class HardwareEmulation : IAsyncDisposable
     /// <summary>Nodes start some threads only under load, and a fault can restart a process.</summary>
     private void Step()
     {
+        VirtualTime now = MonotonicClock.Instance.Now;
         HashSet<NodeThread> running = NodeThread.Of(_budgets.Processes);
         // While a node starts, the new threads of its container get no quota. A later step limits them.
         running.RemoveWhere(thread => !_threads.Contains(thread) && _starting.Exists(container => container.Id == thread.Container));
         foreach (NodeThread started in running.Except(_threads))
-        {
-            _cores.OnStarted(started);
             Array.ForEach(_merges, merges => merges.OnStarted(started));
-        }
         foreach (NodeThread ended in _threads.Except(running))
-        {
-            _cores.OnEnded(ended);
             Array.ForEach(_merges, merges => merges.OnEnded(ended));
-        }
         _threads = running;
-        VirtualTime now = MonotonicClock.Instance.Now;
-        _cores.Compilers.Count(now);
         Array.ForEach(_merges, merges => merges.Step(now));
+        if (!_limitsCores && now >= _coresDue)
+        {
+            _limitsCores = true;
+            _cores.Impose(_starting);
+        }
+        if (_limitsCores)
+            _cores.Follow(running, now);
     }
 
     private IEnumerable<string> Unenforced()
     {
-        if (_experiment.Live.Slowdown > 1 && _budgets.Containers.Values.Any(group => group.Threads is null))
+        Container smallest = _experiment.Deployment.Containers.MinBy(c => c.Cores)!;
+        if (Math.Min(_experiment.Live.CoresOf(smallest, Environment.ProcessorCount), 1 / _experiment.Live.Slowdown) < VoidRun.CoresMin)
         {
-            yield return "Single threads are not slowed, because that needs cgroup v1. Only event loops are checked afterwards. "
-                + "The .NET compiler also counts against the quotas, which can lower the result by a fifth.";
+            yield return FormattableString.Invariant($"Some containers or threads get less than {VoidRun.CoresMin} cores of this machine, ")
+                + "which is too little to enforce. The run is void if a container or an event loop needs all of such a budget.";
+        }
+        if (_cores.TightHosts.FirstOrDefault() is { } tight && _budgets.Threads.Values.Any(threads => !threads.ReleasesFromOuterGroup))
+        {
+            yield return $"The containers of host {tight.Id} have more cores than the host. With cgroup v2, the .NET compiler and the "
+                + "work of idle processes count against the quota of such a host, which can lower the result by a fifth.";
         }
         if (_experiment.Storage.Engine == StateEngine.LevelDb || !SystemCalls.Current.CountsBytesOfThreads)
             yield return "Merges of the state store take no disk time, because they can be counted only for RocksDB on Linux.";

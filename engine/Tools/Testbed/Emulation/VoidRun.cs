@@ -1,14 +1,19 @@
 using Aurigraph.Measurement;
 using Aurigraph.Units;
+using static System.FormattableString;
 
 namespace Aurigraph.Testbed.Emulation;
 
 /// <summary>Decides whether a run on emulated hardware says anything about its design. It does not if the nodes got more than their
-/// budgets, or if the real machine or the load driver held them back. Pure.</summary>
+/// budgets, if a budget was too small to enforce, or if the real machine or the load driver held the nodes back. Pure.</summary>
 /// <param name="IsOverloaded">Whether the nodes committed less than they were offered.</param>
 /// <param name="Budget">The busiest of the emulated resources. Its utilisation can exceed 1 if it was not enforced.</param>
 internal sealed record VoidRun(bool IsOverloaded, Bottleneck Budget)
 {
+    /// <summary>The smallest budget, in cores of this machine, that may decide a run. Threads that have waited for their quota find the
+    /// caches of the processor cold. That was measured to cost a container about 0.0006 cores, which must stay below a tenth.</summary>
+    public const double CoresMin = 0.008;
+
     /// <summary>Samples of CPU time and the periods of quotas do not end exactly with the window.</summary>
     private const double UseMax = 1.1;
 
@@ -16,6 +21,19 @@ internal sealed record VoidRun(bool IsOverloaded, Bottleneck Budget)
     private const double MachineShareMax = 0.8;
     private const double DiskShareMax = 0.5;
     private const double UnsentShareMax = 0.01;
+
+    /// <summary>The slowdown of the run.</summary>
+    public double Slowdown { get; init; } = 1;
+
+    /// <summary>Whether the kernel had quotas for the nodes.</summary>
+    public bool HasQuotas { get; init; }
+
+    /// <summary>The use of the cores of each container, host and event loop, with its budget in cores of this machine.</summary>
+    public IReadOnlyList<(Bottleneck Use, double Cores)> CoreBudgets { get; init; } = [];
+
+    /// <summary>The busiest thread. It can prove that a budget was exceeded, but not that one was full, because other threads may share its
+    /// work.</summary>
+    public ThreadUse? Thread { get; init; }
 
     /// <summary>The share of this machine's cores that the run and the hypervisor took.</summary>
     public double MachineShare { get; init; }
@@ -27,25 +45,42 @@ internal sealed record VoidRun(bool IsOverloaded, Bottleneck Budget)
     public double UnsentShare { get; init; }
 
     /// <summary>The warning that the run is void; null if it is not.</summary>
-    public Warning? Warning => Reason is { } reason ? new(Warning.Void, reason) : null;
+    public Warning? Warning => (TooSmall ?? Exceeded) is { } reason ? new(Warning.Void, reason)
+        : TooFast is { } limit ? new(Warning.Void, $"{limit} Use a larger --slowdown.") { NeedsLargerSlowdown = true } : null;
 
-    private string? Reason
+    private string? TooSmall
     {
         get
         {
-            const string Remedy = "Use a larger --slowdown.";
-            if (Budget.Utilisation > UseMax)
-            {
-                return $"{Budget.Where} used {NumberFormat.Percent(Budget.Utilisation)} of a budget that was not enforced. "
-                    + "Limiting CPU time usually needs root.";
-            }
+            (Bottleneck Use, double Cores)[] full =
+                [.. CoreBudgets.Where(budget => budget.Cores < CoresMin && budget.Use.Utilisation >= LoadShares.Saturated)];
+            if (full.Length == 0)
+                return null;
+            (Bottleneck use, double cores) = full.MinBy(budget => budget.Cores);
+            double slowdownMax = Math.Floor(Math.Round(Slowdown * cores / CoresMin, digits: 6));
+            return Invariant($"The budget of {use.Where} is {cores:0.#####} cores of this machine, which is too small to enforce. ")
+                + (slowdownMax >= 1 ? Invariant($"Use a --slowdown of at most {slowdownMax}.") : "Give it more cores.");
+        }
+    }
+
+    private string? Exceeded => Budget.Utilisation > UseMax ? Excess(Budget.Where, Budget.Utilisation)
+        : Thread is { Share: > UseMax } thread ? Excess($"The thread `{thread.Name}` of {thread.Container}", thread.Share) : null;
+
+    private string? TooFast
+    {
+        get
+        {
             if (UnsentShare > UnsentShareMax)
-                return $"The load driver did not send {NumberFormat.Percent(UnsentShare)} of the load. {Remedy}";
+                return $"The load driver did not send {NumberFormat.Percent(UnsentShare)} of the load.";
             if (!IsOverloaded || Budget.Utilisation >= Math.Max(LoadShares.Saturated, MachineShare))
                 return null;
             if (MachineShare > MachineShareMax)
-                return $"This machine was the limit, not the design: its cores were {NumberFormat.Percent(MachineShare)} busy. {Remedy}";
-            return DiskShare > DiskShareMax ? $"The disk of this machine was slower than the emulated ones. {Remedy}" : null;
+                return $"This machine was the limit, not the design: its cores were {NumberFormat.Percent(MachineShare)} busy.";
+            return DiskShare > DiskShareMax ? "The disk of this machine was slower than the emulated ones." : null;
         }
     }
+
+    private string Excess(string user, double share) => $"{user} used {NumberFormat.Percent(share)} of " + (HasQuotas
+        ? "its budget. A quota is exact only over many of its periods, and is lifted while a node starts. Use a longer `duration`."
+        : $"a budget that was not enforced, because the run had no control groups. The warning {Warning.NoBudgets} says how to get them.");
 }

@@ -170,8 +170,7 @@ public sealed class LocalHost : IRunHost
         var patience = Duration.Max(Duration.FromSeconds(5), _experiment.LoadTime * loadTimes);
         if (_driver.Prepare(PreparedTransactions((double)own.Length / admitting.Length), patience) is { } shortage)
             _options.Log($"warning: {shortage}");
-        if (_hardware is not null)
-            await _hardware.ImposeAsync(cancellation).ConfigureAwait(false);
+        _hardware?.Impose();
     }
 
     /// <inheritdoc/>

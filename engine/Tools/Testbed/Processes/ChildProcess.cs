@@ -176,6 +176,8 @@ internal sealed class ChildProcess(ChildProcessOptions options) : INodeProcess
         NodeEnvironment.AddTo(start.Environment, options.Container);
         if (options.Processors is { } processors)
             start.Environment["DOTNET_PROCESSOR_COUNT"] = FormattableString.Invariant($"{processors}");
+        if (options.KeepsCompiler)
+            start.Environment["DOTNET_TC_BackgroundWorkerTimeoutMs"] = FormattableString.Invariant($"{int.MaxValue:X}");
         _log.Begin();
         Process process = Process.Start(start)
             ?? throw new LiveRunException($"{options.Command.Executable} could not be started for {options.Name}.");

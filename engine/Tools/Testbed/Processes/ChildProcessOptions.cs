@@ -19,6 +19,10 @@ internal sealed record ChildProcessOptions
     /// <summary>The number of cores that its runtime is told to start threads for; null for the cores of this machine.</summary>
     public int? Processors { get; init; }
 
+    /// <summary>Whether the thread of the .NET compiler stays while it is idle. A new one would begin under the CPU quota of the thread
+    /// that needs it.</summary>
+    public bool KeepsCompiler { get; init; }
+
     /// <summary>The whole command that starts it.</summary>
     public required ProgramCommand Command { get; init; }
 

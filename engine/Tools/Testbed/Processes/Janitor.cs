@@ -20,7 +20,7 @@ internal sealed class Janitor : IDisposable
         for group; do xargs kill -KILL < "$group/cgroup.procs"; done
         for _ in 1 2 3 4 5; do
           sleep 1
-          for group; do rmdir -- "$group"/*/ "$group"; done
+          for group; do rmdir -- "$group"/*/*/ "$group"/*/ "$group"; done
           [ -z "$folder" ] || rm -rf -- "$folder"
         done
         """;

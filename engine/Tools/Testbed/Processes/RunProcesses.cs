@@ -82,6 +82,7 @@ internal sealed class RunProcesses
             LogFile = Folder.LogOf(name),
             StartTimeout = StartTimeoutOf(options.Experiment),
             Processors = options.Experiment.Live.EmulateHardware ? container.WholeCores : null,
+            KeepsCompiler = options.Experiment.Live.EmulateHardware,
             MemoryLimit = container.Memory,
             Launched = process => Enter(budgets, container, process),
             WasKilledForMemory = () => budgets.MemoryKills().GetValueOrDefault(container.Id) > 0,
