@@ -121,10 +121,19 @@ public sealed class KneeConfirmationTests : ILedgerWorlds
     [Fact]
     public void A_void_run_is_repeated_once_more_slowly_and_gives_no_figure()
     {
-        _warnings = [new(Warning.Void, "The machine was the limit.")];
+        _warnings = [new(Warning.Void, "The machine was the limit.") { NeedsLargerSlowdown = true }];
 
         Assert.Equal(new LiveConfirmation { Obstacle = "The run is void. The machine was the limit." }, Confirm());
         Assert.Equal([1.0, 2], _live.Select(run => run.Live.Slowdown / _live[0].Live.Slowdown));
+    }
+
+    [Fact]
+    public void A_void_run_is_not_repeated_if_a_slower_one_would_be_void_too()
+    {
+        _warnings = [new(Warning.Void, "A budget is too small.")];
+
+        Assert.Equal(new LiveConfirmation { Obstacle = "The run is void. A budget is too small." }, Confirm());
+        Assert.Single(_live);
     }
 
     [Theory]

@@ -147,8 +147,8 @@ public sealed class KneeConfirmation(ILedgerWorlds worlds, Func<double> machineS
     private static double KneeAt(ExperimentDefinition design, double knee, double speed) =>
         knee * ((CeilingLadder.Lowest(SlowMotion.AtSpeed(design, speed))?.Tps / CeilingLadder.Lowest(design)?.Tps) ?? 1);
 
-    /// <summary>Runs a scenario live, which may be a slice, and simulates the whole design. A void run is repeated once, twice as
-    /// slowly. Its error has no part in that choice.</summary>
+    /// <summary>Runs a scenario live, which may be a slice, and simulates the whole design. A run that is void because this machine
+    /// was too slow is repeated once, twice as slowly. Its error has no part in that choice.</summary>
     private ConfirmingRun Compare(LoadedScenario scenario, ConfirmingLoad load, double knee, bool mayRepeat)
     {
         RunResult blind = worlds.Project(scenario with { Experiment = load.Simulated });
@@ -156,10 +156,11 @@ public sealed class KneeConfirmation(ILedgerWorlds worlds, Func<double> machineS
         bool hasLimits = !live.Warnings.Any(w => w.Code is Warning.NoBudgets);
         if (live.Warnings.FirstOrDefault(w => w.Code is Warning.Void) is { } invalid)
         {
-            if (!mayRepeat || !hasLimits)
+            if (!mayRepeat || !hasLimits || !invalid.NeedsLargerSlowdown)
                 throw new PredictionException($"The run is void. {invalid.Text}");
             ConfirmingLoad slower = load with { Slowdown = 2 * load.Slowdown };
-            say($"The run is void, so it is repeated twice as slowly. Its load takes {NumberFormat.Span(slower.RealTime.Seconds)}.");
+            say("This machine did not keep up, so the run is void. It is repeated twice as slowly, and its load takes "
+                + $"{NumberFormat.Span(slower.RealTime.Seconds)}.");
             return Compare(scenario, slower, knee, mayRepeat: false);
         }
         if (live is not { MachineSpeed.Relative: var speed, Throughput.CommittedTps: > 0 })
