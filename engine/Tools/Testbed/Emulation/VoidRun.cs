@@ -11,7 +11,7 @@ namespace Aurigraph.Testbed.Emulation;
 internal sealed record VoidRun(bool IsOverloaded, Bottleneck Budget)
 {
     /// <summary>The smallest budget, in cores of this machine, that may decide a run. Threads that have waited for their quota find the
-    /// caches of the processor cold. That was measured to cost a container about 0.0006 cores, which must stay below a tenth.</summary>
+    /// caches of the processor cold. That was measured to cost a container up to 0.0008 cores, which is a tenth of this.</summary>
     public const double CoresMin = 0.008;
 
     /// <summary>Samples of CPU time and the periods of quotas do not end exactly with the window.</summary>
