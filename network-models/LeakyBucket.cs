@@ -10,6 +10,7 @@ public struct LeakyBucket
     public const long BurstBytes = 10 * 1460;
 
     private VirtualTime _dueAt;
+    private VirtualTime _rateEnds;
 
     /// <summary>The earliest start of the next piece.</summary>
     public VirtualTime NextAt { get; private set; }
@@ -22,8 +23,11 @@ public struct LeakyBucket
     /// <param name="rateEnds">When the rate is no longer limited. What is left then is sent at once.</param>
     public VirtualTime LastByteAt(VirtualTime start, long bytes, Bandwidth rate, VirtualTime rateEnds)
     {
-        _dueAt = VirtualTime.Min(VirtualTime.Max(_dueAt, start) + rate.TimeFor(new ByteCount(bytes)), VirtualTime.Max(start, rateEnds));
-        NextAt = _dueAt - rate.TimeFor(new ByteCount(BurstBytes));
+        // The bytes of an earlier limit are gone when that limit ends.
+        if (rateEnds != _rateEnds)
+            (_dueAt, _rateEnds) = (VirtualTime.Min(_dueAt, _rateEnds), rateEnds);
+        _dueAt = VirtualTime.Max(_dueAt, start) + rate.TimeFor(new ByteCount(bytes));
+        NextAt = VirtualTime.Min(_dueAt - rate.TimeFor(new ByteCount(BurstBytes)), rateEnds);
         return VirtualTime.Max(start, NextAt);
     }
 }
