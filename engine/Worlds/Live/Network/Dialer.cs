@@ -3,6 +3,7 @@ using System.Net.Sockets;
 using Aurigraph.Live.Network.Agreement;
 using Aurigraph.Live.Network.Recovery;
 using Aurigraph.Node.Agreement;
+using Aurigraph.Node.Ports;
 
 namespace Aurigraph.Live.Network;
 
@@ -32,6 +33,8 @@ internal static class Dialer
         {
             socket = await Connector.ConnectAsync(address, redial, ending.Token).ConfigureAwait(false);
             using CancellationTokenRegistration closing = ending.Token.Register(static s => ((Socket)s!).Dispose(), socket);
+            if (greeting.Kind == ConnectionKind.Peer)
+                LanePriority.Set(socket, (TrafficClass)greeting.Lane);
             ITransport transport = security is null
                 ? new SocketTransport(socket)
                 : new StreamTransport(await security
