@@ -19,7 +19,7 @@ public sealed record NetworkModel
     /// a region, and that before one with two regions. Among equals, the later rule applies.</summary>
     public required IReadOnlyList<LinkRule> Links { get; init; }
 
-    /// <summary>Size of the chunks in which bulk messages are sent; above zero. Control messages can overtake between chunks.</summary>
+    /// <summary>Size of the chunks in which bulk messages are sent; above zero. Connections take turns chunk by chunk.</summary>
     public required ByteCount Chunk { get; init => field = CheckedSize(value, 1, "chunk"); }
 
     /// <summary>Bytes per class that a connection may have sent without receiving credit for them; above zero.</summary>

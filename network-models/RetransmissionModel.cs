@@ -5,6 +5,8 @@ namespace Aurigraph.NetworkModels;
 /// <summary>The packets and timers of TCP, as Linux sets them. <see cref="LossRecovery"/> applies them to a connection.</summary>
 public sealed record RetransmissionModel
 {
+    private const int TrainPacketsMin = 2;
+
     /// <summary>TCP with the default values below.</summary>
     public static RetransmissionModel Tcp { get; } = new();
 
@@ -30,6 +32,15 @@ public sealed record RetransmissionModel
 
     /// <summary>How many copies of a packet can be lost in a row, 15 as in Linux; the next one arrives. Above zero.</summary>
     public int MaximumRepeats { get; init => field = (int)AtLeastOne(value, nameof(MaximumRepeats)); } = 15;
+
+    /// <summary>For how long a connection sends packets back to back before another one can get the line; above zero. Linux hands a NIC
+    /// what the connection sends in a millisecond (TCP small queues, and the sizing of segmentation offload).</summary>
+    public Duration TrainTime { get; init => field = new(AtLeastOne(value.Nanoseconds, nameof(TrainTime))); } =
+        Duration.FromMilliseconds(1);
+
+    /// <summary>How long such a train of packets occupies a line. It has at least two packets, as in Linux.</summary>
+    public Duration TrainTimeAt(Bandwidth line) =>
+        Duration.Max(TrainTime, line.TimeFor(new ByteCount(TrainPacketsMin * SegmentSize.Bytes)));
 
     /// <summary>How many packets a message needs; an empty message needs one.</summary>
     public long PacketsFor(ByteCount bytes) =>

@@ -1,6 +1,6 @@
-# Heartbeats wait behind bulk traffic if large messages are not sent in chunks, so validators start needless elections. Compare `--set network.chunk=64KB`.
+# A body takes longer to send than the election timeout lasts. Heartbeats have their own connections and pass it, so no needless election starts.
 schema: aurigraph.sim/1
-name: starved-heartbeats
+name: heartbeats-beside-bulk
 warmup: 1s
 duration: 10s
 drain: 20s
@@ -17,4 +17,4 @@ faults:
   - { at: 8s, transfer: validator-1 }
 thresholds:
   - lost == 0
-  - consensus.elections > 3
+  - consensus.elections <= 2

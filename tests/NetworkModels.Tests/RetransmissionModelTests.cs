@@ -17,6 +17,12 @@ public class RetransmissionModelTests
         Assert.Equal(packets, Tcp.PacketsFor(new ByteCount(bytes)));
 
     [Theory]
+    [InlineData(1e9, 1)]
+    [InlineData(1e6, 2.92)]
+    public void A_train_lasts_a_millisecond_but_has_at_least_two_packets(double bytesPerSecond, double ms) =>
+        Assert.Equal(Ms(ms), Tcp.TrainTimeAt(new Bandwidth(bytesPerSecond)));
+
+    [Theory]
     [InlineData(40, 0, 240)]
     [InlineData(40, 2, 960)]
     [InlineData(20_000, 2, 60_000)]

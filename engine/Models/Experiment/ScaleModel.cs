@@ -70,6 +70,7 @@ public sealed class ScaleModel
             MinimumTimeout = Longer(network.Retransmission.MinimumTimeout),
             MaximumTimeout = Longer(network.Retransmission.MaximumTimeout),
             TimerSlack = Longer(network.Retransmission.TimerSlack),
+            TrainTime = Longer(network.Retransmission.TrainTime),
         },
     };
 

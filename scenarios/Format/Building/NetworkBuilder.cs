@@ -45,12 +45,12 @@ internal static class NetworkBuilder
     {
         NetworkModel model = AsStated(network);
         bool isUsual = model.Chunk.Bytes == NetworkKeys.UsualChunkBytes;
-        return isUsual ? model with { Chunk = ChunkThatSparesHeartbeats(model, consensus) } : model;
+        return isUsual ? model with { Chunk = ChunkThatSparesAppends(model, consensus) } : model;
     }
 
-    /// <summary>A heartbeat may wait for one chunk where it leaves and for one where it arrives, and must still come before the election
-    /// time-out. Only a load that fills the chunks shows that they are too long.</summary>
-    private static ByteCount ChunkThatSparesHeartbeats(NetworkModel model, ConsensusSettings consensus)
+    /// <summary>An append with bodies may wait for a chunk of another connection where it leaves and where it arrives. That must not hold
+    /// up commits for an election time-out. Only a load that fills the chunks shows that they are too long.</summary>
+    private static ByteCount ChunkThatSparesAppends(NetworkModel model, ConsensusSettings consensus)
     {
         const long PacketBytes = 1_500;
         Duration slack = consensus.ElectionTimeoutMin - consensus.Heartbeat;

@@ -71,8 +71,8 @@ internal static class NetworkKeys
         "and a later link over an earlier one.") { Default = "[]" };
     public const long UsualChunkBytes = 256_000;
     public static readonly Key<ByteCount> Chunk = new("chunk", Quantities.Size.Positive(),
-        "Large messages are sent in chunks of this size. Control messages may overtake them between two chunks. The default is " +
-        "reduced if a link is so slow that two chunks would delay a heartbeat until the election timeout.") { Default = "256KB" };
+        "Large messages are sent in chunks of this size. Connections take turns chunk by chunk, but control messages wait only for " +
+        "a few packets. The default is reduced if two chunks would take nearly an election timeout on some link.") { Default = "256KB" };
     public static readonly Key<ByteCount> Window = new("window", Quantities.Size.Positive(),
         "Bytes that a connection may send, per class of messages, before the receiver grants more.") { Default = "4MB" };
     public static readonly Key<KeyValues> MessageBatching = new("messageBatching", MessageBatchingGroup,

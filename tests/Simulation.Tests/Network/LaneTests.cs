@@ -8,24 +8,24 @@ namespace Aurigraph.Simulation.Tests.Network;
 
 public class LaneTests
 {
-    /// <summary>1 MB/s and chunks of 10 KB: a chunk takes 10 ms.</summary>
+    /// <summary>1 MB/s and chunks of 10 KB: a chunk takes 10 ms, and a train of two packets 2.92 ms.</summary>
     private static readonly NetworkModel Slow = NetworkBench.With(nicBytesPerSecond: 1e6) with { Chunk = new ByteCount(10_000) };
 
     [Fact]
-    public void Control_overtakes_bulk_between_two_chunks()
+    public void Control_overtakes_bulk_between_two_trains_of_packets()
     {
         NetworkBench bench = new NetworkBench(Slow).Apart(2);
         bench.SendAt(0, 1, 2, 100_000, TrafficClass.Bulk, number: 1);
         bench.SendAt(15, 1, 2, 100, TrafficClass.Control, number: 2);
         bench.Run(1_000);
         Assert.Equal([2, 1], bench.Inbox(2).Numbers);
-        Assert.Equal(NetworkBench.Time(20.1), bench.Inbox(2).Deliveries[0].At);
+        Assert.Equal(NetworkBench.Time(10 + (2 * 2.92) + 0.1), bench.Inbox(2).Deliveries[0].At);
         Assert.Equal(NetworkBench.Time(100.1), bench.Inbox(2).Deliveries[1].At);
     }
 
     [Fact]
     [Trait("Category", "property")]
-    public void A_control_message_waits_for_at_most_one_chunk_at_each_NIC()
+    public void A_control_message_waits_for_at_most_one_train_at_each_NIC()
     {
         Gen.Double[0, 300].Sample(at =>
         {
@@ -36,18 +36,20 @@ public class LaneTests
             bench.SendAt(at, 1, 2, 500);
             bench.Run(2_000);
             Delivery control = bench.Inbox(2).Deliveries.Single(d => d.Class == TrafficClass.Control);
-            Assert.InRange((control.At - NetworkBench.Time(at)).Milliseconds, 0.5, 20.5 + 1e-5);
+            Assert.InRange((control.At - NetworkBench.Time(at)).Milliseconds, 0.5, (2 * 2.92) + 0.5 + 1e-5);
         }, iter: 50);
     }
 
     [Fact]
-    public void Without_chunks_a_heartbeat_waits_for_all_of_a_body_at_the_NIC()
+    public void A_heartbeat_passes_a_body_without_chunks_and_delays_what_follows_it()
     {
         NetworkBench bench = new NetworkBench(Slow with { Chunk = new ByteCount(100_000) }).Apart(2);
         bench.SendAt(0, 1, 2, 100_000, TrafficClass.Bulk);
+        bench.SendAt(0, 1, 2, 10_000, TrafficClass.Bulk);
         bench.SendAt(1, 1, 2, 100);
+        bench.SendAt(3, 1, 2, 200);
         bench.Run(1_000);
-        Assert.Equal(NetworkBench.Time(100.1), bench.Inbox(2).Deliveries.Single(d => d.Class == TrafficClass.Control).At);
+        Assert.Equal([3.02, 3.22, 100, 110.3], bench.Inbox(2).Deliveries.Select(d => Math.Round(d.At.Milliseconds, 6)));
     }
 
     [Fact]

@@ -1,3 +1,4 @@
+using Aurigraph.NetworkModels;
 using Aurigraph.Node.Ports;
 using Aurigraph.Simulation.Time;
 using Aurigraph.Units;
@@ -7,14 +8,16 @@ namespace Aurigraph.Simulation.Network;
 /// <summary>
 /// A server of fixed bandwidth with two queues: a NIC in one direction, a shared link, or the local lane of a host.
 /// <para>Control traffic goes before bulk traffic. Within a class, connections take turns with one piece each: a control message, or a
-/// chunk of a bulk message. A piece in progress is never interrupted. With Poisson arrivals of equal size, the lane is an M/D/1
-/// queue.</para>
+/// chunk of a bulk message. With Poisson arrivals of equal size, the lane is an M/D/1 queue.</para>
+/// <para>Control messages have connections of their own, so they pass a chunk in progress between two trains of its packets
+/// (<see cref="RetransmissionModel.TrainTime"/>). The end of that chunk is already booked, so the next piece bears the delay.</para>
 /// <para>An idle lane serves a piece at once, without an event. Only a lane with waiting pieces posts one, for the end of the current
 /// piece. An unlimited lane never makes anything wait. A piece whose turn comes within the resolution is booked at once,
 /// so nothing can overtake it any more.</para>
 /// </summary>
-internal sealed class Lane(Kernel kernel, Bandwidth bandwidth, Duration resolution) : IKernelEvent
+internal sealed class Lane(Kernel kernel, Bandwidth bandwidth, RetransmissionModel tcp, Duration resolution) : IKernelEvent
 {
+    private readonly Duration _train = tcp.TrainTimeAt(bandwidth);
     private FlowQueue _control;
     private FlowQueue _bulk;
     private Flow? _served;
@@ -23,6 +26,10 @@ internal sealed class Lane(Kernel kernel, Bandwidth bandwidth, Duration resoluti
     private VirtualTime _busyUntil;
     private long _busyNs;
     private long _bytes;
+
+    // The end of the last chunk's first train, or of the last control message that has passed the chunk. Further trains follow from there.
+    private VirtualTime _gap;
+    private VirtualTime _chunkEnd;
 
     /// <summary>Whether transfers take no time.</summary>
     internal bool IsUnlimited { get; } = bandwidth.IsUnlimited;
@@ -50,10 +57,10 @@ internal sealed class Lane(Kernel kernel, Bandwidth bandwidth, Duration resoluti
             return;
         if (IsUnlimited)
             PassAll(flow);
-        else if (_wakePosted || _busyUntil > kernel.Now + resolution)
-            List(flow);
-        else
+        else if (!_wakePosted && _busyUntil <= kernel.Now + resolution)
             Serve(flow, since);
+        else if (flow.Class == TrafficClass.Bulk || !TryPassChunk(flow))
+            List(flow);
     }
 
     /// <summary>The current piece has passed; the next one begins.</summary>
@@ -78,6 +85,30 @@ internal sealed class Lane(Kernel kernel, Bandwidth bandwidth, Duration resoluti
         }
     }
 
+    /// <summary>Serves control messages within the chunk in progress. Returns false if one must wait for the end of that chunk.</summary>
+    private bool TryPassChunk(Flow flow)
+    {
+        for (VirtualTime start = NextGap(); start < _chunkEnd; start = _gap)
+        {
+            long bytes = flow.NextPiece();
+            if (bytes == 0)
+                return true;
+            Duration service = TimeFor(bytes);
+            (_gap, _busyUntil) = (start + service, _busyUntil + service);
+            _busyNs += service.Nanoseconds;
+            _bytes += bytes;
+            flow.PieceServed(bytes, start, _gap);
+        }
+        return false;
+    }
+
+    /// <summary>When the train in progress ends, or the control message that has passed last.</summary>
+    private VirtualTime NextGap()
+    {
+        long trains = (Math.Max(0, (kernel.Now - _gap).Nanoseconds) + _train.Nanoseconds - 1) / _train.Nanoseconds;
+        return _gap + new Duration(trains * _train.Nanoseconds);
+    }
+
     private void Serve(Flow flow, VirtualTime since)
     {
         long bytes = flow.NextPiece();
@@ -88,6 +119,8 @@ internal sealed class Lane(Kernel kernel, Bandwidth bandwidth, Duration resoluti
         _busyUntil = start + service;
         _busyNs += service.Nanoseconds;
         _bytes += bytes;
+        if (flow.Class == TrafficClass.Bulk)
+            (_gap, _chunkEnd) = (start + _train, _busyUntil);
         flow.PieceServed(bytes, start, _busyUntil);
         if (flow.NextPiece() == 0)
             return;

@@ -1,3 +1,4 @@
+using Aurigraph.NetworkModels;
 using Aurigraph.Simulation.Time;
 using Aurigraph.Units;
 
@@ -7,12 +8,12 @@ namespace Aurigraph.Simulation.Network;
 /// its own.</summary>
 public sealed class NetworkHost
 {
-    internal NetworkHost(string id, Kernel kernel, Bandwidth nic, Bandwidth local, Duration resolution)
+    internal NetworkHost(string id, Kernel kernel, Bandwidth nic, Bandwidth local, RetransmissionModel tcp, Duration resolution)
     {
         Id = id;
-        EgressLane = new Lane(kernel, nic, resolution);
-        IngressLane = new Lane(kernel, nic, resolution);
-        LocalLane = new Lane(kernel, local, resolution);
+        EgressLane = new Lane(kernel, nic, tcp, resolution);
+        IngressLane = new Lane(kernel, nic, tcp, resolution);
+        LocalLane = new Lane(kernel, local, tcp, resolution);
     }
 
     /// <summary>The host's name, for messages and reports.</summary>

@@ -43,7 +43,7 @@ public sealed partial class VirtualNetwork
         (int rule, string fromPlace, string toPlace) = _model.EndsOf(link, from.Name, from.Region, to.Name, to.Region);
         if (!_linkLanes.TryGetValue((rule, fromPlace, toPlace), out Lane? lane))
         {
-            _linkLanes.Add((rule, fromPlace, toPlace), lane = new Lane(Kernel, link.Bandwidth, Resolution));
+            _linkLanes.Add((rule, fromPlace, toPlace), lane = new Lane(Kernel, link.Bandwidth, _model.Retransmission, Resolution));
             _links.Add(new SharedLink(fromPlace, toPlace, lane));
         }
         return lane;

@@ -76,7 +76,7 @@ public sealed partial class VirtualNetwork
     /// <param name="nic">Bandwidth of the NIC in each direction; null for that of the network model.</param>
     public NetworkHost AddHost(string id, Bandwidth? nic = null)
     {
-        var host = new NetworkHost(id, Kernel, nic ?? _model.Nic, _model.Local.Bandwidth, Resolution);
+        var host = new NetworkHost(id, Kernel, nic ?? _model.Nic, _model.Local.Bandwidth, _model.Retransmission, Resolution);
         _hosts.Add(host);
         return host;
     }

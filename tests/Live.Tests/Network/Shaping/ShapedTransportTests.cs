@@ -31,14 +31,34 @@ public sealed class ShapedTransportTests
         Assert.Equal(2, await wire.Sent.Reader.ReadAsync(deadline.Token));
     }
 
-    /// <summary>Keeps the first byte of everything that is sent.</summary>
+    [Fact]
+    public async Task The_trains_of_a_piece_carry_each_byte_once_and_in_order()
+    {
+        var line = new SharedLine(new LineTable(SharedLine.Cells, file: null), 0, new Bandwidth(1_000_000));
+        byte[] bytes = [.. Enumerable.Range(0, 20_011).Select(i => (byte)(i % 251))];
+        using var wire = new Wire();
+        using var shaped = new ShapedTransport(wire, Route.Direct with { Lines = [line] }, TrafficClass.Bulk, () => null);
+        using var deadline = new CancellationTokenSource(Stuck.After);
+
+        await shaped.SendAsync([bytes]);
+        await shaped.SendAsync([new ArraySegment<byte>([255])]);
+
+        foreach (byte expected in bytes.Append((byte)255))
+            Assert.Equal(expected, await wire.Sent.Reader.ReadAsync(deadline.Token));
+    }
+
+    /// <summary>Keeps the bytes that are sent.</summary>
     private sealed class Wire : ITransport
     {
         public Channel<byte> Sent { get; } = Channel.CreateUnbounded<byte>();
 
         public ValueTask<int> ReceiveAsync(Memory<byte> buffer) => ValueTask.FromResult(0);
 
-        public ValueTask SendAsync(List<ArraySegment<byte>> pieces) => Sent.Writer.WriteAsync(pieces[0][0]);
+        public async ValueTask SendAsync(List<ArraySegment<byte>> pieces)
+        {
+            foreach (byte sent in pieces.SelectMany(piece => piece))
+                await Sent.Writer.WriteAsync(sent);
+        }
 
         public void Dispose() => Sent.Writer.TryComplete();
     }

@@ -60,20 +60,32 @@ public sealed class TimetableTests
     }
 
     [Fact]
-    public void Processes_share_a_line_and_control_pieces_overtake_between_bulk_pieces()
+    public void Processes_share_a_line_and_control_pieces_overtake_between_trains_of_packets()
     {
         string file = Path.GetTempFileName();
         double[] departuresMs = [.. Enumerable.Range(0, 3).Select(_ => Depart(TrafficClass.Bulk, Now, 10_000))];
         double controlMs = Depart(TrafficClass.Control, Now + Duration.FromMilliseconds(4), 1_000);
         double behindMs = Depart(TrafficClass.Bulk, Now + Duration.FromMilliseconds(4), 10_000);
         File.Delete(file);
-        Assert.Equal([10, 20, 30, 11, 41], [.. departuresMs, controlMs, behindMs]);
+        Assert.Equal([10, 20, 30, 41], [.. departuresMs, behindMs]);
+        // A train of two packets takes 2.92 ms.
+        Assert.InRange(controlMs, 4 + 1, 4 + 2.92 + 1);
 
         double Depart(TrafficClass trafficClass, VirtualTime at, long bytes)
         {
             var line = new SharedLine(new LineTable(2 * SharedLine.Cells, file), 1, new Bandwidth(1_000_000));
             return (Of(Far with { Lines = [line] }, trafficClass).Book(at, new ByteCount(bytes), null).Departure - Now).Milliseconds;
         }
+    }
+
+    [Theory]
+    [InlineData(1e9, new[] { 50.012 })]
+    [InlineData(1e6, new[] { 53d, 56, 59, 62 })]
+    public void A_piece_arrives_train_by_train_on_a_slow_line(double bytesPerSecond, double[] expectedMs)
+    {
+        var line = new SharedLine(new LineTable(SharedLine.Cells, file: null), 0, new Bandwidth(bytesPerSecond));
+        Passage passage = Of(Far with { Lines = [line] }).Book(Now, new ByteCount(12_000), null);
+        Assert.Equal(expectedMs, Enumerable.Range(1, passage.Trains).Select(t => Math.Round((passage.ArrivalOf(t) - Now).Milliseconds, 6)));
     }
 
     private static Timetable Of(Route route, TrafficClass trafficClass = TrafficClass.Bulk) =>

@@ -107,6 +107,9 @@ internal sealed class ShapedTransport(
         }
     }
 
+    private Task UntilAsync(VirtualTime at) =>
+        at - MonotonicClock.Instance.Now > WaitMin ? Task.WhenAny(Alarms.AtAsync(at), _closed.Task) : Task.CompletedTask;
+
     private async Task TravelAsync()
     {
         List<ArraySegment<byte>> pieces = [];
@@ -114,12 +117,20 @@ internal sealed class ShapedTransport(
         {
             await foreach ((ArraySegment<byte> bytes, Passage passage) in _way.Reader.ReadAllAsync().ConfigureAwait(false))
             {
-                VirtualTime arrival = passage.Repair is null ? passage.Arrival : await RepairedAsync(passage).ConfigureAwait(false);
-                if (arrival - MonotonicClock.Instance.Now > WaitMin)
-                    await Task.WhenAny(Alarms.AtAsync(arrival), _closed.Task).ConfigureAwait(false);
-                pieces.Clear();
-                pieces.Add(bytes);
-                await inner.SendAsync(pieces).ConfigureAwait(false);
+                if (passage.Repair is not null)
+                    await UntilAsync(await RepairedAsync(passage).ConfigureAwait(false)).ConfigureAwait(false);
+                for (int train = 1, sent = 0; train <= passage.Trains; train++)
+                {
+                    await UntilAsync(passage.ArrivalOf(train)).ConfigureAwait(false);
+                    // A thread that wakes late sends all trains that are due at once.
+                    while (train < passage.Trains && passage.ArrivalOf(train + 1) <= MonotonicClock.Instance.Now)
+                        train++;
+                    int end = (int)((long)bytes.Count * train / passage.Trains);
+                    pieces.Clear();
+                    pieces.Add(bytes[sent..end]);
+                    await inner.SendAsync(pieces).ConfigureAwait(false);
+                    sent = end;
+                }
                 ArrayPool<byte>.Shared.Return(bytes.Array!);
             }
         }

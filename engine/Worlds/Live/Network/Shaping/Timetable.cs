@@ -28,12 +28,23 @@ internal sealed class Timetable(Route route, TrafficClass trafficClass, SeededGe
 
         VirtualTime departure = limit.IsUnlimited
             ? now : _bucket.LastByteAt(now, bytes.Bytes, limit, limiting is null ? VirtualTime.Never : ends);
+        Bandwidth slowest = limit;
         for (int i = 0; i < route.Lines.Count; i++)
-            departure = VirtualTime.Max(departure, route.Lines[i].Book(now, bytes, trafficClass));
+        {
+            SharedLine line = route.Lines[i];
+            departure = VirtualTime.Max(departure, line.Book(now, bytes, trafficClass, route.Retransmission));
+            slowest = line.Bandwidth.BytesPerSecond < slowest.BytesPerSecond ? line.Bandwidth : slowest;
+        }
 
         var start = VirtualTime.Max(now, _lastDeparture);
         _lastDeparture = VirtualTime.Max(start, departure);
         var path = new LossyPath(loss, roundTrip, limiting?.Loss is null ? VirtualTime.Never : ends);
-        return new Passage(departure, rule?.Latency ?? route.Latency.Draw(draws), _recovery.Send(start, _lastDeparture, bytes, path));
+        long sendingNs = Duration.Min(slowest.TimeFor(bytes), _lastDeparture - start).Nanoseconds;
+        int trains = (int)Math.Max(1, sendingNs / route.Retransmission.TrainTimeAt(slowest).Nanoseconds);
+        return new Passage(departure, rule?.Latency ?? route.Latency.Draw(draws), _recovery.Send(start, _lastDeparture, bytes, path))
+        {
+            Trains = trains,
+            Spacing = new Duration(sendingNs / trains),
+        };
     }
 }
