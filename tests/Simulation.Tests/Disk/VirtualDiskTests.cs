@@ -34,6 +34,35 @@ public class VirtualDiskTests
     }
 
     [Fact]
+    public void A_writer_does_not_wait_for_the_large_writes_that_follow_it_in_its_group()
+    {
+        VirtualDisk disk = Disk();
+        Write(disk, "a", 50);
+        Write(disk, "b", 10, node: 1);
+        Write(disk, "c", 5_000);
+        Write(disk, "d", 2_000);
+        Write(disk, "e", 10, node: 1);
+        Run();
+        // The second group begins at 150 with its sync. The two writes of node 0 are one request of that node.
+        Assert.Equal(["a@150", "b@260", "c@7260", "d@7260", "e@7270"], _seen);
+        Assert.Equal(2, disk.Snapshot().Syncs);
+        disk.CheckConservation();
+    }
+
+    [Fact]
+    public void Small_background_writes_share_a_turn_between_durable_writes()
+    {
+        VirtualDisk disk = Disk(chunk: 40);
+        Callback? again = null;
+        again = new Callback(() => disk.Write(0, 900, again!));
+        disk.Write(0, 900, again);
+        for (int i = 1; i <= 5; i++)
+            disk.WriteBehind(1, 10, Noting($"{i}"));
+        _kernel.RunUntil(new VirtualTime(3_000));
+        Assert.Equal(["1@1040", "2@1040", "3@1040", "4@1040", "5@2050"], _seen);
+    }
+
+    [Fact]
     public void Without_group_commit_every_write_has_its_own_sync()
     {
         VirtualDisk disk = Disk(groupCommit: false);
@@ -284,10 +313,10 @@ public class VirtualDiskTests
     {
         VirtualDisk disk = Disk();
         disk.WriteBehind(0, 2_500, Noting("write"));
-        disk.ReadBehind(0, 1_500, Noting("read"));
+        disk.ReadBehind(0, 1_600, Noting("read"));
         Run();
-        Assert.Equal(["read@3500", "write@4000"], _seen);
-        Assert.Equal((1_500, 2_500), (disk.Snapshot().BytesRead.Bytes, disk.Snapshot().BytesWritten.Bytes));
+        Assert.Equal(["read@3600", "write@4100"], _seen);
+        Assert.Equal((1_600, 2_500), (disk.Snapshot().BytesRead.Bytes, disk.Snapshot().BytesWritten.Bytes));
     }
 
     private VirtualDisk Disk(bool groupCommit = true, long chunk = 1_000, SyncMode sync = SyncMode.Batch) =>

@@ -18,6 +18,9 @@ internal sealed class DiskOperation
     /// <summary>The most bytes of a durable write that are served in one turn.</summary>
     public long Slice { get; set; }
 
+    /// <summary>Whether it is a durable write whose group has already taken the time of its sync.</summary>
+    public bool HasSync { get; set; }
+
     /// <summary>Fires when the operation is done; may be null.</summary>
     public IKernelEvent? Completion { get; set; }
 

@@ -8,10 +8,11 @@ namespace Aurigraph.Simulation.Disk;
 /// <summary>
 /// The disk of a container or a host, shared by its nodes.
 /// <para>Model. The disk is a single server. A durable write takes bytes / bandwidth plus one sync; writes that arrive during a sync share
-/// the next one (group commit). Reads and background writes take bytes / bandwidth, in chunks and without a sync. Scattered reads are also
-/// limited by the number of blocks that the device can read per second. Durable groups, read chunks and background chunks are served in
-/// turn, so none of them starves, and a durable write waits for at most one chunk of each other kind. A read can have an additional latency
-/// during which the disk serves other requests, since devices handle many reads at once.</para>
+/// the next one (group commit), but do not wait for large writes that follow them. Reads and background writes take bytes / bandwidth, in
+/// chunks and without a sync. Scattered reads are also limited by the number of blocks that the device can read per second. Durable groups,
+/// read chunks and background chunks are served in turn, so none of them starves, and a durable write waits for at most one chunk of each
+/// other kind. Small background operations share a chunk. A read can have an additional latency during which the disk serves other
+/// requests, since devices handle many reads at once.</para>
 /// <para>A slowed disk is a slower disk: if all nodes have the factor f, the disk behaves as one whose times are all 1 / f times as long.
 /// If only some have it, they share such a disk, and take no more of the device from the others than at full speed.</para>
 /// <para>When a node crashes, its completions that have not fired are dropped. A group in progress keeps the disk busy until it
@@ -193,6 +194,7 @@ public sealed partial class VirtualDisk : IKernelEvent
         (operation.Node, operation.Incarnation) = (node, _users[node].Incarnation);
         (operation.Remaining, operation.Completion, operation.Argument) = (bytes, completion, argument);
         (operation.Reads, operation.BytesPerBlock, operation.NotBeforeNs, operation.Slice) = (reads, 0, 0, long.MaxValue);
+        operation.HasSync = false;
         return operation;
     }
 
@@ -228,17 +230,21 @@ public sealed partial class VirtualDisk : IKernelEvent
 
     private void Serve(SpeedTier tier, DiskTraffic traffic)
     {
-        if (traffic == DiskTraffic.Durable && _settings.GroupCommit)
+        if (tier.IsInGroup)
+        {
+            tier.TakePartOfGroup(_chunk, ref _inService);
+        }
+        else if (traffic == DiskTraffic.Durable && _settings.GroupCommit)
         {
             foreach (SpeedTier sharing in _tiers)
             {
-                if (sharing.Next == traffic)
-                    sharing.Take(traffic, int.MaxValue, ref _inService);
+                if (sharing.Next == traffic && !sharing.IsInGroup)
+                    sharing.BeginGroup(_chunk, ref _inService);
             }
         }
         else
         {
-            tier.Take(traffic, 1, ref _inService);
+            tier.Take(traffic, traffic == DiskTraffic.Background ? CountInChunk(tier.Queues[(int)traffic]) : 1, ref _inService);
         }
         ChangeWaiting(-_inService.Count);
         _syncTime = EndsWithSync(_inService) ? DrawSync() : Duration.Zero;
@@ -247,11 +253,21 @@ public sealed partial class VirtualDisk : IKernelEvent
         _kernel.PostAfter(transfer + _syncTime, this);
     }
 
+    /// <summary>How many of the first operations fill one chunk together; at least 1. If each had a turn of its own, small background
+    /// writes would starve between large groups.</summary>
+    private int CountInChunk(DiskQueue queue)
+    {
+        (int count, long room) = (0, _chunk);
+        for (DiskOperation? operation = queue.First; operation is not null && NextPiece(operation) <= room; operation = operation.Next)
+            (count, room) = (count + 1, room - NextPiece(operation));
+        return count;
+    }
+
     private static bool EndsWithSync(DiskQueue served)
     {
         for (DiskOperation? operation = served.First; operation is { Traffic: DiskTraffic.Durable }; operation = operation.Next)
         {
-            if (operation.Remaining <= operation.Slice)
+            if (operation.Remaining <= operation.Slice && !operation.HasSync)
                 return true;
         }
         return false;
@@ -269,15 +285,13 @@ public sealed partial class VirtualDisk : IKernelEvent
     private Duration TransferTime(DiskQueue served)
     {
         DiskOperation first = served.First!;
-        long bytes = 0;
+        (long read, long written) = (0, 0);
         for (DiskOperation? operation = first; operation is not null; operation = operation.Next)
-            bytes += NextPiece(operation);
-        if (!first.Reads)
-            return _settings.Bandwidth.TimeFor(new ByteCount(bytes));
-        Duration transfer = _reads.TimeFor(new ByteCount(bytes));
+            (read, written) = operation.Reads ? (read + NextPiece(operation), written) : (read, written + NextPiece(operation));
+        Duration transfer = _reads.TimeFor(new ByteCount(read)) + _settings.Bandwidth.TimeFor(new ByteCount(written));
         return first.BytesPerBlock == 0 || double.IsInfinity(_settings.ReadIops)
             ? transfer
-            : Duration.Max(transfer, Duration.FromSeconds(bytes / first.BytesPerBlock / _settings.ReadIops));
+            : Duration.Max(transfer, Duration.FromSeconds(read / first.BytesPerBlock / _settings.ReadIops));
     }
 
     /// <summary>Ends the turn of operations: each completes, or queues for its next chunk.</summary>
