@@ -64,7 +64,8 @@ public sealed record ExperimentDefinition
     /// <summary>Time that a simulated node needs to start after a crash, or to join; at least zero.</summary>
     public Duration Startup { get; init; }
 
-    /// <summary>Whether simulated processes have just started when the load begins, as in a live run, and still warm up.</summary>
+    /// <summary>Whether simulated processes have just started when the load begins, as in a live run. They still warm up, and their
+    /// state stores are new.</summary>
     public bool StartsCold { get; init; }
 
     /// <summary>How many transactions a node applies in parallel.</summary>

@@ -67,8 +67,8 @@ internal static class NodeKeys
         "Time that a simulated node needs to start after a crash, or to join. Live runs measure it as `health.startupMs`.")
     { DefaultNote = "0s" };
     public static readonly Key<bool> StartsCold = new("start", new ChoiceShape<bool>(("warm", false), ("cold", true)),
-        "`warm`: simulated processes have run for long when the load begins. `cold`: they have just started and still compile their " +
-        "code, as in every live run.") { DefaultNote = "`warm`" };
+        "`warm`: simulated processes have run for long when the load begins. `cold`: they have just started, still compile their " +
+        "code and have new state stores, as in every live run.") { DefaultNote = "`warm`" };
     public static readonly GroupShape Runtime = new("the runtime group", RuntimeBase, Pauses, Startup, StartsCold);
 
     public static readonly Key<StateEngine> Engine = new("engine",

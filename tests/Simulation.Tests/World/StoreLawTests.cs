@@ -9,6 +9,9 @@ namespace Aurigraph.Simulation.Tests.World;
 /// form.</summary>
 public sealed class StoreLawTests
 {
+    /// <summary>A row of 1,000 bytes takes 5 more in its block, and a block 226 more in the cache.</summary>
+    private const double CachedPerByte = 1.005 * (1 + (226 / 4_096.0));
+
     [Theory]
     [InlineData(1, "", 5)]
     [InlineData(2, "", 3)]
@@ -53,8 +56,8 @@ public sealed class StoreLawTests
     }
 
     [Theory]
-    [InlineData("", 0.085)]
-    [InlineData("cache: 500MB", 0.448)]
+    [InlineData("", 0.085 / CachedPerByte)]
+    [InlineData("cache: 500MB", 0.448 / CachedPerByte)]
     [InlineData("cache: 2GB", 1)]
     public void The_hit_ratio_follows_from_the_cache_left_by_filters_and_indices(string storage, double expected) =>
         Assert.Equal(expected, Given.Result(Scenario(1, "", offered: 1, storage)).Storage.CacheHitRatio!.Value, 0.001);
@@ -93,7 +96,7 @@ public sealed class StoreLawTests
 
     [Fact]
     public void Nodes_of_one_process_share_its_cache() =>
-        Assert.Equal(0.0392,
+        Assert.Equal(0.0392 / CachedPerByte,
             Given.Result(Scenario(2, "", offered: 1, "").Replace("business, count: 2, nodes: 1", "business, count: 1, nodes: 2",
                 StringComparison.Ordinal)).Storage.CacheHitRatio!.Value, 0.001);
 
@@ -104,7 +107,7 @@ public sealed class StoreLawTests
         var popularity = new AccountPopularity(1_000_000, 1);
         // The write buffer serves the most popular accounts, the cache serves blocks of the others.
         double buffered = 1 - new TouchedAccounts(popularity).FirstShare(200_000 / 1_040.0);
-        double expected = 1 - ((1 - buffered) * (1 - CheApproximation.HitRatio(popularity, 4.096, 0.085)));
+        double expected = 1 - ((1 - buffered) * (1 - CheApproximation.HitRatio(popularity, 4.096, 0.085 / CachedPerByte)));
         Assert.Equal(expected, result.Storage.CacheHitRatio!.Value, 0.01);
         Assert.InRange(result.Storage.CacheHitRatio!.Value, 0.6, 0.8);
     }

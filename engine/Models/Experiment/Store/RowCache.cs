@@ -3,7 +3,7 @@ using Aurigraph.Units;
 namespace Aurigraph.Experiment;
 
 /// <summary>How the cache of a store divides itself among accounts, records, and the filters and indexes of both. Filters and indexes take
-/// precedence in up to half of it; what does not fit is read again for every lookup.</summary>
+/// precedence in up to half of it. Those that do not fit there compete with the rows for the other half.</summary>
 /// <param name="AccountShare">The part of the accounts' blocks that it holds, from 0 to 1.</param>
 /// <param name="RecordShare">The same for the records.</param>
 /// <param name="IndexBlocks">The blocks of filters and indexes that a lookup reads from disk, from 0 to 2.</param>
@@ -24,9 +24,16 @@ internal readonly record struct RowCache(double AccountShare, double RecordShare
     {
         double indices = IndexBytes(accounts, filterBits) + IndexBytes(records, filterBits);
         double kept = Math.Min(indices, bytes * HeldForIndices);
-        double indexBlocks = indices > 0 ? (filterBits > 0 ? 2 : 1) * (1 - (kept / indices)) : 0;
-        if (bytes - kept >= accounts.Bytes + records.Bytes)
-            return new RowCache(1, 1, indexBlocks);
+        if (bytes >= indices + accounts.Bytes + records.Bytes)
+            return new RowCache(1, 1, IndexBlocks: 0);
+        double perLookup = filterBits > 0 ? 2 : 1;
+        if (kept < indices)
+        {
+            CachedRows rows = accounts.With(records);
+            var others = new CachedRows(indices - kept, StoreModel.BlockBytes, rows.Lookups * perLookup * (1 - (kept / indices)));
+            kept += RoomOf(others, rows, bytes - kept);
+        }
+        double indexBlocks = indices > 0 ? perLookup * (1 - (kept / indices)) : 0;
         double ofAccounts = RoomOf(accounts, records, bytes - kept);
         return new RowCache(ShareOf(accounts, ofAccounts), ShareOf(records, bytes - kept - ofAccounts), indexBlocks);
     }
@@ -58,6 +65,11 @@ internal readonly record struct RowCache(double AccountShare, double RecordShare
 /// <param name="Lookups">How many of them a transaction reads.</param>
 internal readonly record struct CachedRows(double Bytes, double RowBytes, double Lookups)
 {
+    /// <summary>Both sets as one, with the mean size of the rows that are read.</summary>
+    public CachedRows With(CachedRows other) => new(Bytes + other.Bytes,
+        ((RowBytes * Lookups) + (other.RowBytes * other.Lookups)) / Math.Max(double.Epsilon, Lookups + other.Lookups),
+        Lookups + other.Lookups);
+
     /// <summary>For how many transactions a block must stay, so that the rows take so many bytes of the cache.</summary>
     public double StayFor(double room) => room >= Bytes ? double.PositiveInfinity
         : -DeterministicMath.Log(1 - (room / Bytes)) * Bytes / Math.Max(StoreModel.BlockBytes, RowBytes) / Lookups;

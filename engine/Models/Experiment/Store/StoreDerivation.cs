@@ -10,21 +10,32 @@ internal sealed class StoreDerivation
     /// <summary>The size of the transfers that a ledger with arbitrary nonces remembers, once it has executed that many.</summary>
     private const int RecentTransfersBytes = 8_192 * 32;
 
+    /// <summary>What a block of RocksDB has for an account beside its key and value: a sequence number, three lengths and a share of the
+    /// block's trailer, less the start of the key, which it has in common with the account before it.</summary>
+    private const int AccountOverheadBytes = 5;
+
+    /// <summary>What RocksDB charges its cache for a block beside the content: the entry of the cache, and the object that reads the block.
+    /// Measured as the growth of the cache's usage with each block.</summary>
+    private const int CachedBlockOverheadBytes = 226;
+
     private readonly ExperimentDefinition _experiment;
     private readonly Container _container;
     private readonly double _existing;
+    private readonly StoreAge? _age;
+    private readonly double _bufferedPerByte;
     private readonly WholeCheckpoint? _whole;
     private readonly RecordLoad? _records;
     private readonly LeveledTree _tree;
     private readonly BufferedReads? _buffered;
     private readonly RowCache _cache;
 
-    /// <summary>Prepares the derivation, if a part of the accounts exists, from 0 to 1.</summary>
-    public StoreDerivation(ExperimentDefinition experiment, Container container, double existing)
+    /// <summary>Prepares the derivation, if a part of the accounts exists, from 0 to 1. A store without an age has run for long.</summary>
+    public StoreDerivation(ExperimentDefinition experiment, Container container, double existing, StoreAge? age)
     {
-        (_experiment, _container, _existing) = (experiment, container, existing);
+        (_experiment, _container, _existing, _age) = (experiment, container, existing, age);
         (_whole, _records) = (WholeCheckpoint.Of(experiment, container), Executes ? RecordLoad.Of(experiment) : null);
         double recordBytes = _records?.StoredBytes ?? 0, entry = _records?.WrittenRowBytes ?? AccountEntryBytes;
+        _bufferedPerByte = (entry + StoreModel.BufferEntryBytes) / entry;
         _tree = new LeveledTree(new ByteCount((long)(AccountBytes + recordBytes)),
             new ByteCount((long)(Share(container.WriteBuffer).Bytes * entry / (entry + StoreModel.BufferEntryBytes))));
         _buffered = BufferedReads.Of(experiment, container, (AccountBytes * Compression) + recordBytes);
@@ -51,6 +62,15 @@ internal sealed class StoreDerivation
 
     private double AccountEntryBytes => LooksUpAccounts ? Storage.AccountSize : BlockBytes;
 
+    private double CachedPerAccountByte => (1 + (AccountOverheadBytes / Storage.AccountSize))
+        * (1 + (CachedBlockOverheadBytes / Math.Max(BlockBytes, Storage.AccountSize)));
+
+    /// <summary>The upper levels have at most what was flushed into them.</summary>
+    private double UpperShare => _age is not { FlushedBytes: var flushed } ? _tree.UpperShare
+        : Math.Min(_tree.UpperShare, flushed / Math.Max(1, AccountBytes + (_records?.StoredBytes ?? 0)));
+
+    private double RunsAbove => Math.Min(_tree.RunsAbove, _age?.Flushes ?? int.MaxValue);
+
     private double AccountReads => LooksUpAccounts ? Costs.StoreReadsPerTransaction * _experiment.Workload.AccountsInTransfers.Named : 0;
 
     private double FlushBytes => Share(Storage.FlushSize(_container)).Bytes;
@@ -69,9 +89,9 @@ internal sealed class StoreDerivation
 
     private RowCache DividedCache()
     {
-        double levels = 1 + _tree.UpperShare;
+        double levels = 1 + UpperShare, size = CachedPerAccountByte;
         return RowCache.Of(Share(_container.CacheIn(Storage)).Bytes, Storage.BloomFilterBits,
-            LooksUpAccounts ? new CachedRows(AccountBytes * levels, Storage.AccountSize, AccountReads) : default,
+            LooksUpAccounts ? new CachedRows(AccountBytes * levels * size, Storage.AccountSize * size, AccountReads) : default,
             _records is null ? default : new CachedRows(_records.StoredBytes * levels, _records.RowBytes, _records.Named));
     }
 
@@ -95,7 +115,9 @@ internal sealed class StoreDerivation
         // Accounts fill their blocks evenly; an account that is larger than a block has a block of its own.
         double cached = !LooksUpAccounts ? 1
             : CheApproximation.HitRatio(popularity, Math.Max(1, BlockBytes / Storage.AccountSize), _cache.AccountShare);
-        double missed = _existing * notBuffered * (1 - cached);
+        double searched = LooksUpAccounts && _age is { Flushes: 0, BufferedTransactions: var buffered }
+            ? touched.NextIsNew(buffered * Costs.StoreReadsPerTransaction * written) : notBuffered;
+        double missed = _existing * searched * (1 - cached);
         return new StoreModel
         {
             HasStore = StoresAccounts,
@@ -103,8 +125,8 @@ internal sealed class StoreDerivation
             HitRatio = 1 - missed,
             ReadsPerTransaction = AccountReads,
             WrittenShare = named > 0 ? written / named : 1,
-            BlocksPerMiss = 1 + (DeterministicMath.Pow(StoreModel.FilterErrorPerBit, Storage.BloomFilterBits) * _tree.RunsAbove)
-                + (missed > 0 ? _cache.IndexBlocks * notBuffered / missed : 0),
+            BlocksPerMiss = 1 + (DeterministicMath.Pow(StoreModel.FilterErrorPerBit, Storage.BloomFilterBits) * RunsAbove)
+                + (missed > 0 ? _cache.IndexBlocks * searched / missed : 0),
             BlockBytesOnDisk = _buffered?.MissBytes ?? (BlockBytes * Compression),
             MergeReadShare = 1 - (_buffered?.Share ?? 0),
             StateBytesPerTransaction = !StoresAccounts || (_records is not null && written == 0) ? 0
@@ -113,6 +135,8 @@ internal sealed class StoreDerivation
             LoggedPerByte = StoresAccounts ? 1 : 0,
             RecentBytes = Executes && Costs is { Node.IsStated: true, Software: null } && Storage.Nonces != NonceRule.Ordered
                 ? RecentTransfersBytes : 0,
+            BufferedPerByte = _bufferedPerByte,
+            FlushBytes = FlushBytes,
             FlushedPerByte = flushed,
             MergedPerByte = merged,
             MergeCpuPerByteNs = merged / Compression * Costs.StoreMergePerByteNs,

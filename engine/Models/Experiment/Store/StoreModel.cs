@@ -17,7 +17,8 @@ namespace Aurigraph.Experiment;
 /// (<see cref="LeveledTree"/>). Each node has its own state. The nodes of a process share its cache and write buffers equally. Log, bodies
 /// and archive of the node are append-only files outside the store.</para>
 /// <para>Not modelled: cached blocks of accounts that are lost when a compaction replaces their file, and compactions other than
-/// leveled. The figures assume a warm cache.</para></summary>
+/// leveled. The figures assume a warm cache, and a store that has run for long unless they are for a
+/// <see cref="StoreAge"/>.</para></summary>
 public sealed record StoreModel
 {
     /// <summary>Size of a block, and of a page of balances.</summary>
@@ -76,6 +77,12 @@ public sealed record StoreModel
     /// <summary>Bytes that each checkpoint adds to that log beside its balances: the recent transfers, by which the ledger recognises
     /// repetitions. A flush keeps only their last copy.</summary>
     public long RecentBytes { get; init; }
+
+    /// <summary>Bytes that a write buffer takes per byte of state.</summary>
+    public double BufferedPerByte { get; init; } = 1;
+
+    /// <summary>A write buffer is flushed when it has this many bytes.</summary>
+    public double FlushBytes { get; init; }
 
     /// <summary>Bytes flushed per byte of state, after compression.</summary>
     public required double FlushedPerByte { get; init; }
@@ -263,7 +270,15 @@ public sealed record StoreModel
     /// <param name="container">The container; its nodes share cache and write buffers.</param>
     /// <param name="existing">The part of the accounts that exists, from 0 to 1.</param>
     public static StoreModel Of(ExperimentDefinition experiment, Container container, double existing) =>
-        new StoreDerivation(experiment, container, existing).Model();
+        Of(experiment, container, existing, age: null);
+
+    /// <summary>The store of each node in a container, at some time after it was created.</summary>
+    /// <param name="experiment">Supplies storage settings, costs, accounts and transactions.</param>
+    /// <param name="container">The container; its nodes share cache and write buffers.</param>
+    /// <param name="existing">The part of the accounts that exists, from 0 to 1.</param>
+    /// <param name="age">What the store has written; null if it has run for long.</param>
+    public static StoreModel Of(ExperimentDefinition experiment, Container container, double existing, StoreAge? age) =>
+        new StoreDerivation(experiment, container, existing, age).Model();
 
     /// <summary>The part of the costs that accounts cause.</summary>
     public StoreModel OfAccounts() => WithoutRecords ?? this;

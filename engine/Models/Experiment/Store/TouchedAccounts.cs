@@ -33,6 +33,11 @@ public sealed class TouchedAccounts(AccountPopularity popularity)
     /// <returns>Above 0, at most 1.</returns>
     public double FirstShare(double uses) => uses <= 0 ? 1 : Math.Min(1, Among(uses) / uses);
 
+    /// <summary>The probability that the next use touches an account for the first time.</summary>
+    /// <param name="earlier">Number of uses before it; not negative.</param>
+    public double NextIsNew(double earlier) => Math.Min(1, popularity.Groups
+        .Sum(group => group.Accounts * group.Probability * DeterministicMath.Exp(-group.Probability * earlier)));
+
     /// <summary>The share of further uses that touch an account for the first time. Interpolated, to about 0.02.</summary>
     /// <param name="earlier">Number of uses before them; not negative.</param>
     /// <param name="uses">Number of further uses; positive.</param>

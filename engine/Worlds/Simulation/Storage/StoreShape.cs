@@ -3,7 +3,8 @@ using Aurigraph.Experiment;
 namespace Aurigraph.Simulation.Storage;
 
 /// <summary>The current costs of one node's state store. They depend on the number of accounts and records. An account is created when it
-/// is first used, and the state grows with it.</summary>
+/// is first used, and the state grows with it. A node that starts cold has a new store, whose costs also depend on its
+/// <see cref="StoreAge"/>.</summary>
 internal sealed class StoreShape
 {
     /// <summary>The model is recomputed when the state has grown by this factor.</summary>
@@ -19,6 +20,9 @@ internal sealed class StoreShape
     private double _existing = 1;
     private double _uses;
 
+    // Null once the store has flushed as much as it holds, which is more than its upper levels keep.
+    private StoreAge? _age;
+
     // Records that were created since the model was computed.
     private double _created;
 
@@ -32,6 +36,8 @@ internal sealed class StoreShape
         Accounts accounts = experiment.Workload.Accounts;
         (_experiment, _grown, _container, _existing) = (experiment, experiment, container, accounts.Existing);
         ColdCache = CacheFill.Of(experiment, container);
+        if (experiment.StartsCold && model.ReadsPerTransaction > 0)
+            Age(default(StoreAge));
         if (_existing < 1 && model.OfAccounts().ReadsPerTransaction > 0)
             _touched = new TouchedAccounts(new AccountPopularity(accounts.Count, accounts.Zipf));
     }
@@ -53,8 +59,17 @@ internal sealed class StoreShape
     {
         bool hasMoreAccounts = AddAccounts(transactions), hasMoreRecords = AddRecords(transactions);
         if (hasMoreAccounts || hasMoreRecords)
-            Model = StoreModel.Of(_grown!, _container!, _existing);
+            Model = StoreModel.Of(_grown!, _container!, _existing, _age);
     }
+
+    /// <summary>Counts a checkpoint of so many transactions, with the bytes that it writes beside its rows.</summary>
+    public void Wrote(double transactions, long otherBytes)
+    {
+        if (_age?.After(Model, transactions, otherBytes) is { } age)
+            Age(age.FlushedBytes > StateBytes ? null : age);
+    }
+
+    private void Age(StoreAge? age) => (_age, Model) = (age, StoreModel.Of(_grown!, _container!, _existing, age));
 
     private bool AddAccounts(long transactions)
     {

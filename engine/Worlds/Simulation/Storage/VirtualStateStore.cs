@@ -138,6 +138,7 @@ internal sealed class VirtualStateStore : IStateStore
         long changed = model.HasStore ? (long)Math.Ceiling(model.ChangedBytes(bytes / _bytesPerTransaction)) : 0;
         var kept = new CheckpointCompletion(this, state, changed, durable) { Transactions = bytes / _bytesPerTransaction };
         var staged = new Staged(this, bytes, changed, kept);
+        _shape.Wrote(kept.Transactions, RecentBytes);
         if (_threads is not { Meter: var meter })
         {
             staged.Fire(0);
