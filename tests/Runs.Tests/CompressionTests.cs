@@ -16,7 +16,9 @@ public sealed class CompressionTests
         string[] plain =
             [$"crypto.scheme={scheme}", $"consensus.dissemination={dissemination}", "batching.maxDelay=100ms", "network.nic=1Gbps"];
         string[] packed = [.. plain, "network.compression.codec=snappy"];
-        static double Sent(string[] changes) => Run(changes).Nodes.Sum(node => node.EgressBytes);
+        // A batch has a twentieth of all bytes, so the measurement must not begin or end while one is being sent.
+        const string Stages = "workload.stages=[{ rate: 0/s, for: 500ms }, { rate: 2K/s, for: 1500ms }, { rate: 0/s, for: rest }]";
+        static double Sent(string[] changes) => Run([.. changes, Stages]).Nodes.Sum(node => node.EgressBytes);
         static double Ceiling(string[] changes) => CeilingLadder.Below(Read(changes).Experiment, 1e9, Resources.OriginEgress)[0].Tps;
 
         Assert.Equal(ratio, Sent(packed) / Sent(plain), 0.02);
