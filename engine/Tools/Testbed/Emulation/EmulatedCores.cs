@@ -53,7 +53,7 @@ internal sealed class EmulatedCores(ExperimentDefinition experiment, ContainerBu
     public static Duration DelayOf(ExperimentDefinition experiment)
     {
         Duration firstLoad = experiment.Workload.Stages.FirstOrDefault(s => s.From.PerSecond + s.To.PerSecond > 0)?.Start ?? Duration.Zero;
-        Duration latest = Duration.Min(experiment.Warmup / 2, experiment.Warmup - ImposedAfter);
+        var latest = Duration.Min(experiment.Warmup / 2, experiment.Warmup - ImposedAfter);
         return experiment.StartsCold ? Duration.Zero
             : Duration.Max(Duration.Zero, Duration.Min(firstLoad + (FirstTransactions * experiment.Live.Slowdown), latest));
     }
