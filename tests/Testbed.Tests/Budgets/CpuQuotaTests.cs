@@ -18,7 +18,7 @@ public sealed class CpuQuotaTests
     [Fact]
     public void Every_budget_gets_its_share_within_the_limits_of_the_kernel() => Assert.All(Budgets, cores =>
     {
-        CpuQuota quota = CpuQuota.OfGroup(cores, slowdown: 100);
+        var quota = CpuQuota.OfGroup(cores, slowdown: 100);
         Assert.InRange(ShareOf(quota) / cores, 0.999, 1.001);
         Assert.True(quota is { Microseconds: >= 1_000, PeriodMicroseconds: <= 1_000_000 });
     });
