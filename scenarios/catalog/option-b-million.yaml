@@ -1,8 +1,9 @@
 # Ten of Option B's fourteen containers, each with one node and its own cores, memory, disk and NIC, at Option B's planned load.
 # It has only two archives, because a follower's NIC would be full with more streams once another validator is lost.
+# The guessed SATA disks leave little room for nodes that must catch up; see docs/options.md.
 schema: aurigraph.sim/1
 name: option-b-million
-description: 1.0M signed transactions a second on Option B's own hardware, 10 nodes, that survive the loss of any one container
+description: 1.0M signed transactions a second on Option B's own hardware with 10 nodes
 warmup: 3s
 duration: 10s
 drain: 3s

@@ -58,7 +58,7 @@ public sealed class OperatorTests
     [Fact]
     public void A_validator_that_gets_a_snapshot_drops_the_bodies_of_its_old_log()
     {
-        SeedRun run = Run("faults: [{ at: 0.5s, pause: validator-3, for: 1.4s }]",
+        SeedRun run = Run("faults: [{ at: 0.5s, pause: validator-3, for: 3.4s }]", "duration=4s",
             "consensus.retainedEntries=4", "consensus.electionTimeout=100ms", "consensus.heartbeat=20ms",
             "simulation.constants=[unreferencedBodyMs=100]");
 

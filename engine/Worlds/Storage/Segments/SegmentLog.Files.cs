@@ -131,9 +131,9 @@ internal sealed partial class SegmentLog
                 CloseIfOld(old);
             }
         }
+        Direct?.Begin(segment.Path);
         // The name comes first. After a power loss, a reused file could otherwise have the new header under its old name.
         SyncNames();
-        Direct?.Begin(segment.Path);
         byte[] header = new byte[SegmentHeader.Size];
         new SegmentHeader(number, previousEnd).Write(header);
         _staged.Add(header);
