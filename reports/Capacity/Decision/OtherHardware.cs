@@ -24,7 +24,7 @@ internal static class OtherHardware
             && !string.Equals(design.Experiment.Costs.Machine, subject.Capacity.Experiment.Costs.Machine, StringComparison.Ordinal);
         string finding = search switch
         {
-            { Order: { Qualifies: true } order } => $"{need} need other hardware: {Purchase(order.Design)}.",
+            { Order: { Qualifies: true } order } => $"On other hardware, {need} take {Purchase(order.Design)}.",
             { Order: { } order } => $"No hardware was found that sustains {need} with a safe margin. The nearest design takes "
                 + $"{Purchase(order.Design)}, but {order.Shortfall}.",
             { Nearest: { } nearest } => $"No hardware was found for {need}. The nearest design sustains "

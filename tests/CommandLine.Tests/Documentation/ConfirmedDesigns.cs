@@ -6,8 +6,6 @@ namespace Aurigraph.CommandLine.Tests.Documentation;
 /// <summary>Makes tables from the recorded results of <c>capacity --live</c>. scenarios/validation/README.md explains their file.</summary>
 internal static class ConfirmedDesigns
 {
-    private const string AtBest = " at best";
-
     private static readonly string[][] Recorded =
         [.. File.ReadLines(RepositoryFolder.PathOf("scenarios/validation/emulated/confirmed.csv")).Select(line => line.Split(','))];
 
@@ -34,9 +32,8 @@ internal static class ConfirmedDesigns
         + Invariant($"{Number(row, "seconds"):0.0} s | {Number(row, "liveTps"):N0} | {Number(row, "projectedTps"):N0} | ")
         + Invariant($"{Number(row, "errorPercent"):+0;-0;0} % | {Number(row, "blindErrorPercent"):+0;-0;0} % |");
 
-    private static string Rates(string design, string column) => string.Join("; ", Recorded
-        .Where(row => row[0] == design || row[0] == design + AtBest)
-        .Select(row => Invariant($"{Number(row, column):N0}{row[0][design.Length..]}")));
+    private static string Rates(string design, string column) =>
+        Invariant($"{Number(Recorded.Single(row => row[0] == design), column):N0}");
 
     private static double Number(string[] row, string column) =>
         double.Parse(row[Array.IndexOf(Recorded[0], column)], CultureInfo.InvariantCulture);

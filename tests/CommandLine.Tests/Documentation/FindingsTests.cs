@@ -21,7 +21,7 @@ public sealed class FindingsTests
         (await folder.RunAsync("capacity", "baseline", "option-a", "option-b", "option-c", "--no-history", "--out", study)).Exits(3);
         string[] report = await File.ReadAllLinesAsync(Path.Combine(study, "report.md"));
         string further = Sentence(report, Hardware).Replace(" [See the plan.](plan.html)", "", StringComparison.Ordinal);
-        string price = further[further.IndexOf("1,000,000 TPS need", StringComparison.Ordinal)..];
+        string price = further[further.IndexOf("On other hardware", StringComparison.Ordinal)..];
 
         var readme = new ReferencePage("README.md");
         readme.HasPart("options", ReadmeOptions(Table(report, "# ")));

@@ -26,7 +26,8 @@ public sealed class ReferenceTableTests
         string validatedFile = Path.Combine(RepositoryFolder.Root, "scenarios", "validation", "live", "costs.yaml");
         (CostTableContent validated, CostTableContent earlier) = (Read(validatedFile), Read($"{ReferenceTables.Measured}-0.5.0"));
         IEnumerable<string> changed = Catalog.BuiltIn.Find("costs", ReferenceTables.Measured)!.Split('\n')
-            .Except(File.ReadLines(validatedFile)).Where(line => line is not ("" or ['#', ..]) && !line.StartsWith("version:", StringComparison.Ordinal));
+            .Except(File.ReadLines(validatedFile))
+            .Where(line => line is not ("" or ['#', ..]) && !line.StartsWith("version:", StringComparison.Ordinal));
 
         Assert.Equal(validated.Costs, earlier.Costs);
         Assert.Equal(validated.MachineSpeed, Read(ReferenceTables.Measured).MachineSpeed);

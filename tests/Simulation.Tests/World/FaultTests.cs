@@ -108,7 +108,10 @@ public sealed class FaultTests
         Assert.Equal(0, hurt.Throughput.Rejected);
         Assert.All(hurt.Nodes.Where(n => n.Id.Role == NodeRole.Business),
             n => Assert.True(n.Memory.Mempool + n.Memory.Network < 16_000_000));
-        Assert.All(hurt.Nodes.Where(n => n.Id.Role == NodeRole.Validator), n => Assert.True(n.Memory.Bodies <= 4 * 4_000_000));
+        // Until it gives up on the dead validator, the leader keeps 2 s of the load for it.
+        long RecentBytes(NodeId node) => node == hurt.Leaders[^1].Leader ? 2 * 100_000 * 314 : 0;
+        Assert.All(hurt.Nodes.Where(n => n.Id.Role == NodeRole.Validator),
+            n => Assert.True(n.Memory.Bodies <= (4 * 4_000_000) + RecentBytes(n.Id)));
     }
 
     [Fact]
