@@ -112,7 +112,19 @@ internal sealed class HardwareEmulation : IAsyncDisposable
             (following, _following) = (_following, null);
         if (following is null)
             return;
-        await following.ConfigureAwait(false);
+        try
+        {
+            await following.ConfigureAwait(false);
+        }
+        finally
+        {
+            // If a quota could not be set, the run fails here. Its nodes must still be able to stop quickly.
+            Lift();
+        }
+    }
+
+    private void Lift()
+    {
         Array.ForEach(_disks, disk => disk.IsOn = false);
         lock (_gate)
         {

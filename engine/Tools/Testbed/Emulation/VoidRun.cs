@@ -45,7 +45,7 @@ internal sealed record VoidRun(bool IsOverloaded, Bottleneck Budget)
     public double UnsentShare { get; init; }
 
     /// <summary>The warning that the run is void; null if it is not.</summary>
-    public Warning? Warning => (TooSmall ?? Exceeded) is { } reason ? new(Warning.Void, reason)
+    public Warning? Warning => (HasQuotas ? TooSmall ?? Exceeded : Exceeded ?? TooSmall) is { } reason ? new(Warning.Void, reason)
         : TooFast is { } limit ? new(Warning.Void, $"{limit} Use a larger --slowdown.") { NeedsLargerSlowdown = true } : null;
 
     private string? TooSmall

@@ -16,10 +16,18 @@ internal static class LanePriority
     /// <summary><c>TC_PRIO_INTERACTIVE</c>, the highest priority that needs no privilege.</summary>
     private const int Interactive = 6;
 
-    /// <summary>Gives the socket of a lane the priority of its class. Does nothing on other systems than Linux.</summary>
+    /// <summary>Gives the socket of a lane the priority of its class. Does nothing on a system that has no such priorities.</summary>
     public static void Set(Socket socket, TrafficClass trafficClass)
     {
-        if (trafficClass == TrafficClass.Control && OperatingSystem.IsLinux())
+        if (trafficClass != TrafficClass.Control || !OperatingSystem.IsLinux())
+            return;
+        try
+        {
             socket.SetRawSocketOption(Level, Option, BitConverter.GetBytes(Interactive));
+        }
+        catch (SocketException)
+        {
+            // A sandbox may refuse the option. The lane works without it, and a broken socket fails when it connects.
+        }
     }
 }
