@@ -24,7 +24,8 @@ internal sealed class RoleNode : INetworkPort, IArrivals, INodeProbe
     private long _applied;
     private long _settled;
 
-    public RoleNode(NodeSettings settings, ILogStore log, IStateStore state, IArchive archive, IComputePort compute, BodyPool? bodies = null)
+    public RoleNode(
+        NodeSettings settings, ILogStore log, IStateStore state, IArchive archive, IComputePort compute, BodyPool? bodies = null)
     {
         Settings = settings;
         Entry = new NodeEntry(settings, new NodePorts

@@ -5,12 +5,12 @@ using Aurigraph.Units;
 
 namespace Aurigraph.Node.Consensus;
 
-/// <summary>Keeps the bodies of applied entries in memory while a node that lags has yet to get them. The log is written past the page
+/// <summary>Keeps the bodies of applied entries in memory while a node that lags has yet to get them. Writes to the log bypass the page
 /// cache, so each of them would otherwise cost a read of the disk. Pure.</summary>
 /// <remarks>It takes only memory that the bodies of open batches leave free, and gives that back as soon as they need it. The oldest body
 /// always goes first.</remarks>
 /// <param name="memory">The memory of the container.</param>
-/// <param name="limit">The most bytes of these bodies and those of open batches together.</param>
+/// <param name="limit">The most bytes that recent bodies and open batches may take together.</param>
 /// <param name="slowdown">The factor of a scale model.</param>
 internal sealed class RecentBodies(IMemoryPort memory, ByteCount limit, double slowdown) : IBodyMemory
 {

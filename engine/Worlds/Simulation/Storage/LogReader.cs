@@ -21,7 +21,7 @@ internal sealed class LogReader(VirtualDisk disk, int node, LogCache cache, long
     private long _droppedBlocks;
     private long _incarnation;
 
-    /// <summary>Whether writes leave their bytes in the cache. Those of a synced log pass by it.</summary>
+    /// <summary>Whether writes leave their bytes in the cache. A synced log bypasses the cache.</summary>
     public bool CachesWrites { get; init; }
 
     /// <summary>A body was written.</summary>

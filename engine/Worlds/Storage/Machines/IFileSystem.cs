@@ -37,7 +37,7 @@ public interface IFileSystem
     /// <exception cref="FileNotFoundException">The file is missing, and <paramref name="use"/> does not create it.</exception>
     IFile Open(string path, FileUse use, long reserved = 0);
 
-    /// <summary>Creates a writer that passes by the page cache; null if the system has no such writes.</summary>
+    /// <summary>Creates a writer that bypasses the page cache; null if the system has no such writes.</summary>
     IDirectWriter? NewDirectWriter() => null;
 
     /// <summary>Locks a file against other processes until the result is disposed, or this process ends.</summary>

@@ -5,8 +5,8 @@ using Aurigraph.Units;
 namespace Aurigraph.Storage.Segments;
 
 /// <summary>An append-only log of records in segment files. Old segments are removed from the front.
-/// <para>A record has a payload and any number of contents; large contents are not copied. Records are staged and then committed,
-/// with one write and one sync for all of them. A committed record is found again, or opening fails. Of uncommitted records, at most a
+/// <para>A record has a payload and any number of contents; staging does not copy large contents. Records are staged and then committed,
+/// with one sync for all of them. A committed record is found again, or opening fails. Of uncommitted records, at most a
 /// prefix is found. Each segment stores where the previous one ends, so that leftovers of a crash are never taken for records; each start
 /// therefore begins a new segment.</para>
 /// <para>Not thread-safe, except for <see cref="Pin"/> and <see cref="Unpin"/>. After <see cref="Append"/> or
