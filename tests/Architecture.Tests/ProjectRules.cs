@@ -38,7 +38,7 @@ internal static class ProjectRules
         [Measurement] = new(true, [Units], []),
         [Applications] = new(true, [Units], []),
             [Consensus] = new(true, [Units], []),
-        [Ordering] = new(true, [Consensus, Units], ["Blake3"]),
+        [Ordering] = new(true, [Consensus, Units], ["Blake3", "Blake3.Native"]),
         [Node] = new(true, [Applications, Consensus, Measurement, Ordering], ["Akka"]),
         [Checkers] = new(true, [Consensus, Measurement], []),
         [Conformance] = new(true, [Consensus, Units], []),
@@ -64,7 +64,10 @@ internal static class ProjectRules
         [Rollout] = new(false, [Testbed], ["YamlDotNet"]),
         [History] = new(false, [Runs], ["Microsoft.AspNetCore.OpenApi", "Microsoft.Data.Sqlite", "Npgsql"]),
         ["engine/Testing"] = new(false, [Simulation, "reports", Format],
-            ["Akka", "Blake3", "CsvHelper", "MathNet.Numerics", "Microsoft.Extensions.FileSystemGlobbing", "xunit", "YamlDotNet"]),
+        [
+            "Akka", "Blake3", "Blake3.Native", "CsvHelper", "MathNet.Numerics", "Microsoft.Extensions.FileSystemGlobbing", "xunit",
+            "YamlDotNet",
+        ]),
         ["scenarios/CommandLine"] = new(false, [Conformance, Fuzzing, History, Rollout, Studies], ["Spectre.Console", "System.CommandLine"]),
         ["scenarios/Library"] = new(false, ["scenarios/CommandLine"], [.. PackagesOf("scenarios/CommandLine")]),
     };

@@ -12,7 +12,7 @@ public sealed class MachineCheckTests
 
         Assert.Equal(
             "cores, memory, clock, open files, loopback, disk space, disk sync, file system, limits, "
-            + "RocksDB, libsodium, SQLite, Skia, HarfBuzz",
+            + "RocksDB, libsodium, BLAKE3, SQLite, Skia, HarfBuzz",
             string.Join(", ", findings.Select(f => f.Name)));
         Assert.DoesNotContain(findings, f => f.Value.Length == 0 || !f.Advice.EndsWith('.'));
     }

@@ -1,4 +1,6 @@
+extern alias Native;
 using System.Buffers.Binary;
+using System.Runtime.InteropServices;
 using System.Security.Cryptography;
 
 namespace Aurigraph.Ordering.Batches;
@@ -13,6 +15,11 @@ public readonly record struct BatchDigest(ulong A, ulong B, ulong C, ulong D)
 {
     /// <summary>Size of a digest in bytes.</summary>
     public const int Size = 32;
+
+    /// <summary>Whether this system loads the native BLAKE3 library, which is about three times as fast as the managed one. It does not
+    /// exist for every platform, and needs glibc 2.34 on Linux. Both give the same hashes.</summary>
+    private static readonly bool HasNativeBlake3 =
+        NativeLibrary.TryLoad("blake3_dotnet", typeof(Native::Blake3.Hasher).Assembly, searchPath: null, out _);
 
     // Creating the state of a hash costs more than hashing a small body.
     [ThreadStatic]
@@ -36,7 +43,10 @@ public readonly record struct BatchDigest(ulong A, ulong B, ulong C, ulong D)
     public static BatchDigest Blake3Of(ReadOnlySpan<byte> content)
     {
         Span<byte> hash = stackalloc byte[Size];
-        Blake3.Hasher.Hash(content, hash);
+        if (HasNativeBlake3)
+            Native::Blake3.Hasher.Hash(content, hash);
+        else
+            Blake3.Hasher.Hash(content, hash);
         return Read(hash);
     }
 

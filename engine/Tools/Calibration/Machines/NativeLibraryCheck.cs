@@ -14,6 +14,7 @@ internal sealed record NativeLibraryCheck(string Name, string Use, IReadOnlyList
     [
         new("RocksDB", "the state of live nodes", ["rocksdb", "rocksdb-musl"]),
         new("libsodium", "Ed25519 signatures", ["libsodium"]),
+        new("BLAKE3", "hashing batches at full speed", ["blake3_dotnet"]),
         new("SQLite", "the history of runs", ["e_sqlite3"]),
         new("Skia", "pictures of charts", ["libSkiaSharp"]),
         new("HarfBuzz", "text in pictures of charts", ["libHarfBuzzSharp"]),
