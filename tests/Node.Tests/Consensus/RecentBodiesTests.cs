@@ -30,16 +30,33 @@ public sealed class RecentBodiesTests : IDisposable
     }
 
     [Fact]
-    public void The_oldest_bodies_give_way_to_those_of_open_batches()
+    public void The_bodies_that_are_needed_last_give_way_to_those_of_open_batches()
     {
         Commit(1, 6);
-        _node.RunLed(10);
+        _node.RunLed(600);
 
         _node.Push(Batch(7));
         Assert.Equal(4_000, _node.Memory.Held(MemoryAccount.Bodies));
         _node.Receive(Given.S1, new StreamCredit(new LogIndex(2)));
+        Assert.Empty(_node.Log.Reads);
+        _node.Receive(Given.S1, new StreamCredit(new LogIndex(4)));
 
-        Assert.Equal([Batch(3).Id], _node.Log.Reads);
+        Assert.Equal([Batch(6).Id], _node.Log.Reads);
+    }
+
+    [Fact]
+    public void A_subscriber_that_lags_by_more_than_the_memory_still_finds_its_next_bodies_there()
+    {
+        for (int index = 1; index <= 12; index++)
+        {
+            Commit(index, index);
+            _node.RunLed(150);
+        }
+
+        _node.Receive(Given.S1, new StreamCredit(new LogIndex(2)));
+
+        Assert.Equal(4, _node.Sent<StreamBatch>(Given.S1).Sum(message => message.Entries.Count));
+        Assert.Empty(_node.Log.Reads);
     }
 
     [Fact]

@@ -21,6 +21,20 @@ public sealed class MillionTests
         Assert.InRange(result.Finality.P95!.Value, 0, 200);
     }
 
+    [Theory]
+    [InlineData("leader")]
+    [InlineData("follower")]
+    [InlineData("business-1")]
+    [InlineData("slim-1")]
+    public void After_the_loss_of_any_container_the_load_is_sustained_and_no_other_node_lags(string lost)
+    {
+        RunResult result = Run("warmup=7s", "duration=5s", $"faults=[{{at: 4s, crash: {lost}}}]");
+
+        Assert.InRange(result.Throughput.CommittedTps, 990_000, 1_010_000);
+        Assert.InRange(result.Finality.P95!.Value, 0, 200);
+        Assert.Equal(9, result.Nodes.Count(node => node is { Up: true, LagMs.Max: < 200 }));
+    }
+
     private static RunResult Run(params string[] changes) => SimulationRun.Execute(
         ScenarioReader.Read("option-b-million", changes).Experiment!, new RunIdentity("", new MachineEnvironment("", "", 1, ""))).Result;
 }

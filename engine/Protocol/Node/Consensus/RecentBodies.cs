@@ -7,8 +7,9 @@ namespace Aurigraph.Node.Consensus;
 
 /// <summary>Keeps the bodies of applied entries in memory while a node that lags has yet to get them. Writes to the log bypass the page
 /// cache, so each of them would otherwise cost a read of the disk. Pure.</summary>
-/// <remarks>It takes only memory that the bodies of open batches leave free, and gives that back as soon as they need it. The oldest body
-/// always goes first.</remarks>
+/// <remarks>It takes only memory that the bodies of open batches leave free, and gives that back as soon as they need it.
+/// <para>The body that is needed last goes first, as in Belady's rule for caches. If the oldest went first, a node that lags by more than
+/// this memory would never find a body here. A disk that is busy with the log may then never let it catch up.</para></remarks>
 /// <param name="memory">The memory of the container.</param>
 /// <param name="limit">The most bytes that recent bodies and open batches may take together.</param>
 /// <param name="slowdown">The factor of a scale model.</param>
@@ -24,13 +25,19 @@ internal sealed class RecentBodies(IMemoryPort memory, ByteCount limit, double s
     private readonly Duration _patience = Duration.FromSeconds(2) * slowdown;
 
     [KeptAtRest]
-    private readonly Queue<(LogIndex Index, BatchId Id)> _order = new();
+    private readonly LinkedList<(LogIndex Index, BatchId Id)> _order = new();
 
     [KeptAtRest]
     private readonly Dictionary<BatchId, BatchBody> _bodies = [];
 
     // For each node, the first entry that it lacks, and when that last changed or was not applied here yet.
     private readonly NodeMap<(LogIndex Next, VirtualTime At)> _progress = new();
+
+    // Scratch space of a review.
+    private readonly List<LogIndex> _needs = [];
+
+    // The body that goes first, by the last review. The ones before it follow; after those, the oldest goes.
+    private LinkedListNode<(LogIndex Index, BatchId Id)>? _neededLast;
 
     private long _bytes;
     private long _openBytes;
@@ -61,11 +68,11 @@ internal sealed class RecentBodies(IMemoryPort memory, ByteCount limit, double s
     {
         _last = index;
         if (_order.Count == CountMax)
-            DropOldest();
+            DropOne();
         BatchReference batch = body.Reference;
         if (_bodies.ContainsKey(batch.Id) || !MakeRoom(batch.Bytes, limitBinds: true))
             return;
-        _order.Enqueue((index, batch.Id));
+        _order.AddLast((index, batch.Id));
         _bodies.Add(batch.Id, body.Shared());
         _bytes += batch.Bytes;
         _bytesSinceReview += batch.Bytes;
@@ -80,37 +87,61 @@ internal sealed class RecentBodies(IMemoryPort memory, ByteCount limit, double s
     public void Review(IEnumerable<(NodeId Node, LogIndex Next)> positions, VirtualTime now)
     {
         _bytesSinceReview = 0;
-        LogIndex needed = _last.Next;
+        _needs.Add(_last.Next);
         foreach ((NodeId node, LogIndex next) in positions)
         {
             ref (LogIndex Next, VirtualTime At) known = ref _progress.At(node);
             if (next != known.Next || next > _last)
                 known = (next, now);
-            if (now - known.At < _patience)
-                needed = LogIndex.Min(needed, next);
+            if (next <= _last && now - known.At < _patience)
+                _needs.Add(next);
         }
-        while (_order.TryPeek(out (LogIndex Index, BatchId Id) oldest) && oldest.Index < needed)
-            DropOldest();
+        _needs.Sort();
+        while (_order.First is { } oldest && oldest.Value.Index < _needs[0])
+            Drop(oldest);
+        LogIndex gapEnd = EndOfWidestGap(_needs);
+        _neededLast = _order.Last;
+        while (_neededLast is not null && _neededLast.Value.Index >= gapEnd)
+            _neededLast = _neededLast.Previous;
+        _needs.Clear();
+    }
+
+    /// <summary>Of ascending positions, returns the one that is furthest ahead of the one before it. No node has as long a way to its next
+    /// body as to the body before that position.</summary>
+    private static LogIndex EndOfWidestGap(List<LogIndex> positions)
+    {
+        (LogIndex end, long widest) = (positions[0], 0);
+        for (int i = 1; i < positions.Count; i++)
+        {
+            if (positions[i] - positions[i - 1] > widest)
+                (end, widest) = (positions[i], positions[i] - positions[i - 1]);
+        }
+        return end;
     }
 
     private bool MakeRoom(long bytes, bool limitBinds)
     {
         while (_order.Count > 0 && _bytes + _openBytes + bytes > limit.Bytes)
-            DropOldest();
+            DropOne();
         if (limitBinds && _openBytes + bytes > limit.Bytes)
             return false;
         while (!memory.TryTake(MemoryAccount.Bodies, bytes))
         {
             if (_order.Count == 0)
                 return false;
-            DropOldest();
+            DropOne();
         }
         return true;
     }
 
-    private void DropOldest()
+    private void DropOne() => Drop(_neededLast ?? _order.First!);
+
+    private void Drop(LinkedListNode<(LogIndex Index, BatchId Id)> kept)
     {
-        _bodies.Remove(_order.Dequeue().Id, out BatchBody? body);
+        if (kept == _neededLast)
+            _neededLast = kept.Previous;
+        _order.Remove(kept);
+        _bodies.Remove(kept.Value.Id, out BatchBody? body);
         _bytes -= body!.Reference.Bytes;
         memory.Release(MemoryAccount.Bodies, body.Reference.Bytes);
         body.Return();

@@ -36,7 +36,8 @@ internal sealed class PublisherChoice
 
     /// <summary>Orders the validators for a new leader. Returns the validator that relieves it of this node; none if the publisher is not
     /// beside the leader, or is still the best.</summary>
-    /// <remarks>The publisher works, so it is not exchanged for one beside the former leader, whose container may be dead.</remarks>
+    /// <remarks>The publisher works, so it is not exchanged for one beside the former leader, whose container may be dead. The
+    /// order under the former leader decides among the others, because that order spreads the subscribers of each publisher.</remarks>
     public NodeId OnLeader(NodeId leader, NodeId publisher)
     {
         NodeId former = _leader;
@@ -45,7 +46,8 @@ internal sealed class PublisherChoice
             || !_settings.StreamMap.Under(leader).IsBesideLeader(publisher))
             return NodeId.None;
         PublisherOrder before = _settings.StreamMap.Under(former);
-        return BetterThan(publisher).FirstOrDefault(validator => !before.IsBesideLeader(validator));
+        return before.For(_settings.Self).Select(validator => validator.Id).Intersect(BetterThan(publisher))
+            .FirstOrDefault(validator => !before.IsBesideLeader(validator));
     }
 
     /// <summary>Takes in the index of a validator other than the publisher. Returns whether it was asked for.</summary>
@@ -116,7 +118,27 @@ internal sealed class PublisherChoice
             wanted = others.Take(QuestionsMax).Append(_lag.Witness);
         if (check == 0 && others.Length > 0)
             wanted = [.. wanted, .. BetterThan(publisher).Take(QuestionsMax), others[round % others.Length], _lag.Suspect];
-        NodeId[] asked = [.. wanted.Where(v => !v.IsNone && v != publisher).Distinct()];
+        return Asked(wanted.Where(v => !v.IsNone && v != publisher).Distinct());
+    }
+
+    /// <summary>Returns the validators to ask for their index because the publisher may be dead.</summary>
+    public NodeId[] AskOthers(NodeId publisher) => Asked(Candidates.Where(v => v != publisher).Take(QuestionsMax));
+
+    /// <summary>Returns the change to the first validator that has answered its last question, and has more entries than the node; null if
+    /// there is none.</summary>
+    public PublisherChange? LeaveDead(NodeId publisher, LogIndex received, VirtualTime now)
+    {
+        NodeId ahead = Candidates.FirstOrDefault(v => v != publisher && !_standings.IsAsked(v) && _standings.Has(v, received.Next, now));
+        if (ahead.IsNone)
+            return null;
+        OnUseless(publisher, now);
+        // The publisher may only be paused, and then has kept the log for this node.
+        return new PublisherChange(ahead, IsWorthSnapshot: false);
+    }
+
+    private NodeId[] Asked(IEnumerable<NodeId> validators)
+    {
+        NodeId[] asked = [.. validators];
         foreach (NodeId validator in asked)
             _standings.OnAsked(validator);
         return asked;

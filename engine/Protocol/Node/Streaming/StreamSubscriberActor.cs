@@ -27,6 +27,7 @@ internal sealed class StreamSubscriberActor : UntypedActor
     private readonly StreamWindow _backlog;
     private readonly SnapshotReceiver _snapshot;
     private readonly ActorTimer _checkTimer;
+    private readonly ActorTimer _fastStreamTimer;
     private readonly long _partBytes;
     private bool _restoring;
     private int _archiveWrites;
@@ -53,6 +54,7 @@ internal sealed class StreamSubscriberActor : UntypedActor
         _backlog = new StreamWindow(new ByteCount(settings.StreamWindow.Bytes / CommittedStream.CreditsPerWindow));
         _partBytes = settings.StreamPartOf(settings.Self).Bytes;
         _checkTimer = new ActorTimer(Context, OnCheck);
+        _fastStreamTimer = new ActorTimer(Context, CheckFastStream);
     }
 
     protected override void PreStart()
@@ -297,8 +299,24 @@ internal sealed class StreamSubscriberActor : UntypedActor
         Release(bodyBytes);
         _completed = LogIndex.Max(_completed, last);
         _uncreditedBytes += bytes;
-        if (_uncreditedBytes * CommittedStream.CreditsPerWindow >= _settings.StreamWindow.Bytes && !IsPacedByChildren)
-            SendCredit();
+        if (_uncreditedBytes * CommittedStream.CreditsPerWindow < _settings.StreamWindow.Bytes || IsPacedByChildren)
+            return;
+        SendCredit();
+        // A stream is fast if it earns credit before the next check would give it.
+        if (!_fastStreamTimer.IsRunning)
+            CheckFastStream();
+    }
+
+    private void CheckFastStream()
+    {
+        NodeId former = _subscription.Publisher;
+        // An older validator would take a question for a new subscription.
+        if (_restoring || former.IsNone
+            || _ports.Peers?.Lanes.VersionOf(former, TrafficClass.Control) is > 0 and < PeerVersions.WithStreamQuestions)
+            return;
+        if (_subscription.CheckFastStream() is { } wait)
+            _fastStreamTimer.Set(wait);
+        ReportChange(former);
     }
 
     /// <summary>A relay catches up only as fast as its fastest child. It sends each entry several times, so at the speed of the validator
@@ -345,6 +363,11 @@ internal sealed class StreamSubscriberActor : UntypedActor
         bool readsSlowly = _link.Mempool is { IsCrowded: true } && _subscription.Received > _receivedAtCheck;
         _receivedAtCheck = _subscription.Received;
         _subscription.Check(isIdle, holdsUpStream: !_backlog.Allows(0) || IsPacedByChildren || readsSlowly);
+        ReportChange(former);
+    }
+
+    private void ReportChange(NodeId former)
+    {
         if (former.IsNone || _subscription.Publisher == former)
             return;
         // The log leaves out repeated lines of one wording, and a return follows its departure within seconds.

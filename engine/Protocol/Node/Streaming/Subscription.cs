@@ -23,6 +23,9 @@ internal sealed class Subscription(NodeSettings settings, IClock clock, NodeLink
     // Whether the publisher was heard since the last subscription. Times cannot tell: an earlier one may be heard at the same instant.
     private bool _hearsPublisher;
 
+    // When the publisher was asked for a sign of life; null unless the next check of a fast stream must judge it.
+    private VirtualTime? _doubtedAt;
+
     // By how much the time-outs are stretched, and whether that was raised since the last subscription.
     private long _patience = 1;
     private bool _hasRaisedPatience;
@@ -186,6 +189,32 @@ internal sealed class Subscription(NodeSettings settings, IClock clock, NodeLink
             CompareValidators(holdsUpStream);
     }
 
+    /// <summary>Looks for a publisher that has died amid a fast stream. After the usual time-out, the node would lack more than any other
+    /// validator has in memory, and a disk that is busy with the log may never make up for that.</summary>
+    /// <remarks>After half an election timeout of silence, the node asks the publisher and the other validators for their indices. It
+    /// leaves after the other half if only the others have answered. So neither a publisher whose disk stalls nor a pause of this node is
+    /// taken for a death.</remarks>
+    /// <returns>When to call this again; null once the publisher has been asked and judged.</returns>
+    public Duration? CheckFastStream()
+    {
+        Duration patience = settings.Replica.ElectionTimeoutMin * _patience / 2;
+        (VirtualTime? doubtedAt, _doubtedAt) = (_doubtedAt, null);
+        if (_followsParent || !_hearsPublisher || patience * 2 >= QuietMax)
+            return null;
+        if (doubtedAt is not null)
+        {
+            if (_heardAt < doubtedAt && _choice.LeaveDead(Publisher, Received, clock.Now) is { } change)
+                Change(change);
+            return null;
+        }
+        if (Quiet < patience)
+            return patience / 2;
+        _doubtedAt = clock.Now;
+        foreach (NodeId validator in _choice.AskOthers(Publisher).Append(Publisher))
+            link.Send(validator, StreamSubscribe.Question, TrafficClass.Control);
+        return patience;
+    }
+
     /// <summary>A publisher that this node has left still delivers, so it was slow and not dead. Each change wastes a window of entries
     /// and crowds the link further, so the node waits twice as long for the next publisher, until it has caught up.</summary>
     private void OnLateEntries()
@@ -199,9 +228,7 @@ internal sealed class Subscription(NodeSettings settings, IClock clock, NodeLink
     {
         if (_choice.Check(Publisher, new StreamPosition(Received, Reported), holdsUpStream, clock.Now) is { } change)
         {
-            NodeId former = Publisher;
-            ChangeTo(change.To);
-            _wayBack = change.IsWorthSnapshot ? NodeId.None : former;
+            Change(change);
             return;
         }
         bool isFallingSilent = Quiet + (CommittedStream.CheckInterval * settings.Slowdown) >= QuietMax;
@@ -235,6 +262,13 @@ internal sealed class Subscription(NodeSettings settings, IClock clock, NodeLink
         NodeId next = _followsParent ? _choice.Best : _choice.After(Publisher, wasSilent: Quiet >= QuietMax, clock.Now);
         _followsParent = false;
         SubscribeTo(next);
+    }
+
+    private void Change(PublisherChange change)
+    {
+        NodeId former = Publisher;
+        ChangeTo(change.To);
+        _wayBack = change.IsWorthSnapshot ? NodeId.None : former;
     }
 
     private void ChangeTo(NodeId validator)

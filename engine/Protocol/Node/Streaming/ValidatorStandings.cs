@@ -21,6 +21,9 @@ internal sealed class ValidatorStandings(double slowdown)
     /// <summary>Notes that a validator was asked for its index.</summary>
     public void OnAsked(NodeId validator) => Of(validator).IsAsked = true;
 
+    /// <summary>Whether a validator has yet to answer its last question.</summary>
+    public bool IsAsked(NodeId validator) => Of(validator).IsAsked;
+
     /// <summary>Takes in the index of a validator. Returns whether it was asked for.</summary>
     /// <param name="validator">The validator.</param>
     /// <param name="applied">Its applied index.</param>
