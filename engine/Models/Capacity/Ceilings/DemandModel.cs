@@ -69,7 +69,10 @@ internal sealed partial class DemandModel
             IsCompressed(bytesEach) ? bytesEach * _experiment.Network.Compression!.RatioWith(randomEach / bytesEach) : bytesEach;
         double cost = messages * (_costs.MessageConstantNs + (_costs.MessagePerByteNs * onWire));
         double packed = IsCompressed(bytesEach) ? messages * bytesEach : 0;
-        OnLoop(demand, sender, Work.Messages, cost + (packed * _costs.CompressPerByteNs), follows);
+        bool leavesLoop = _costs.Node.IsStated && onWire >= LargeSends.BytesMin && LargeSends.LeaveLoop(_experiment, _containers[from]);
+        double handedOver = leavesLoop ? messages * onWire * _costs.MessagePerByteNs : 0;
+        OnLoop(demand, sender, Work.Messages, cost - handedOver + (packed * _costs.CompressPerByteNs), follows);
+        Charge(demand, from, Work.Messages, handedOver, follows);
         OnLoop(demand, receiver, Work.Messages, cost + (packed * _costs.DecompressPerByteNs), follows);
         Charge(demand, from, Work.Messages, messages * _emulationNs, follows);
         demand.Allocated[from] += messages * Cost(NodeCost.AllocationPerMessage);

@@ -18,7 +18,8 @@ internal sealed record DataDisk(string FileSystem, bool HasDirectReads)
     {
         "tmpfs" or "ramfs" => "is memory: reads and syncs reach no disk, and files count against memory limits",
         "zfs" => "may serve direct reads from its own cache, and turns the writeback of stores into full syncs",
-        _ => HasDirectReads ? null : "refuses direct reads, so the page cache hides misses of the stores' caches",
+        _ => HasDirectReads ? null : "refuses direct reads and writes, so the page cache hides misses of the stores' caches, "
+            + "and logs take more CPU time than projected",
     };
 
     /// <summary>Examines a folder with an empty file.</summary>

@@ -106,6 +106,9 @@ public sealed record SocketNetworkOptions
     /// <summary>Emulated latency of what is sent to clients.</summary>
     public Duration ClientLatency { get; init; }
 
+    /// <summary>Whether large writes to peers go to the thread pool.</summary>
+    internal bool HandsOverLargeSends { get; init; }
+
     /// <summary>The network that connections to peers emulate; null for none.</summary>
     internal EmulatedNetwork? Emulated { get; init; }
 

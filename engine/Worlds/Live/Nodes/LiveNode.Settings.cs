@@ -109,6 +109,7 @@ internal sealed partial class LiveNode
             Secret = credentials.Secret,
             Security = credentials.Certificates,
             Rules = _faults?.Paths,
+            HandsOverLargeSends = LargeSends.LeaveLoop(experiment, experiment.Deployment.ContainerOf(Id)),
             Retransmission = experiment.Network.Retransmission,
             Emulated = EmulatedNetwork.Of(experiment, _options.BandwidthFile),
             ClientLatency = experiment.Live.EmulateNetwork ? experiment.Workload.ClientLatency : Duration.Zero,

@@ -1,3 +1,4 @@
+using Aurigraph.Experiment;
 using Aurigraph.Node.Ports;
 using Aurigraph.Units;
 
@@ -27,17 +28,28 @@ internal sealed partial class Connection
         while (_ready < _messages.Tail)
         {
             ref MessageSlot slot = ref _messages[_ready];
-            Duration cost = _network.Costs.ToSend(slot.Size, slot.CompressedFrom);
+            bool leavesLoop = _from.Node.HandOverSend is not null && slot.Size >= LargeSends.BytesMin;
+            Duration cost = _network.Costs.ToSend(leavesLoop ? 0 : slot.Size, slot.CompressedFrom);
             _from.Node.CompressionNs += slot.CompressedFrom * _network.Costs.CompressPerByteNs;
-            if (cost > Duration.Zero)
+            if (cost > Duration.Zero || leavesLoop)
             {
                 _paysSendCost = true;
-                Charge(_from.Node, cost, ConnectionEvent.SendPaid);
+                Charge(_from.Node, cost, leavesLoop ? ConnectionEvent.SendHandedOver : ConnectionEvent.SendPaid);
                 break;
             }
             _ready++;
         }
         _egress.Lane.Offer(_egress);
+    }
+
+    private void OnSendHandedOver()
+    {
+        if (!IsOpen)
+            return;
+        (NetworkNode node, long bytes) = (_from.Node, _messages[_ready].Size);
+        node.Counts.HandedOverBytes += bytes;
+        var cost = new Duration((long)Math.Round(node.HandOverSend!() + (bytes * _network.Costs.PerByteNs)));
+        node.Cores.SubmitJob(node.IndexInContainer, cost, parallelism: 1, this, Argument(ConnectionEvent.SendPaid));
     }
 
     private void OnSendPaid()

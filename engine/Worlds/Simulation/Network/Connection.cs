@@ -88,6 +88,9 @@ internal sealed partial class Connection : IKernelEvent
             case ConnectionEvent.SendPaid:
                 OnSendPaid();
                 break;
+            case ConnectionEvent.SendHandedOver:
+                OnSendHandedOver();
+                break;
             case ConnectionEvent.GateOpens:
                 OnGateOpens();
                 break;

@@ -39,4 +39,7 @@ internal enum ConnectionEvent
 
     /// <summary>The oldest lost packet is sent for the last time, unless that has happened sooner.</summary>
     RepairDue = 11,
+
+    /// <summary>The loop has done its part for the current message, and another thread writes the bytes.</summary>
+    SendHandedOver = 12,
 }

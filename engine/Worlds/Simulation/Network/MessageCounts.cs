@@ -23,6 +23,9 @@ internal struct MessageCounts
     /// <summary>The part of <see cref="ReceivedBytes"/> in messages that are large enough for a pool.</summary>
     internal long LargeReceivedBytes;
 
+    /// <summary>The part of <see cref="SentBytes"/> that another thread than the loop has written.</summary>
+    internal long HandedOverBytes;
+
     internal long SentMessages;
     internal long SentBytes;
     internal long ReceivedMessages;
@@ -41,6 +44,7 @@ internal struct MessageCounts
         LinkBytes += other.LinkBytes;
         SentMessages += other.SentMessages;
         SentBytes += other.SentBytes;
+        HandedOverBytes += other.HandedOverBytes;
         ReceivedMessages += other.ReceivedMessages;
         ReceivedBytes += other.ReceivedBytes;
         LargeReceivedBytes += other.LargeReceivedBytes;

@@ -49,6 +49,10 @@ public sealed class NetworkNode
     /// <summary>The CPU time of compressing and decompressing its messages so far, in nanoseconds.</summary>
     internal double CompressionNs { get; set; }
 
+    /// <summary>The CPU time of waking a thread for a large write, in nanoseconds; null if the node makes all writes on its loop (see
+    /// <see cref="Experiment.LargeSends"/>).</summary>
+    internal Func<double>? HandOverSend { get; set; }
+
     internal string Name { get; }
 
     internal int Index { get; }

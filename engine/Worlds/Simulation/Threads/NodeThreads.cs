@@ -113,6 +113,8 @@ internal sealed class NodeThreads(CorePool cores, int index, NodeLoop loop, Writ
     {
         ref readonly MessageCounts counts = ref network.Counts;
         Meter.Set(Operation.MessageConstant, counts.SentMessages + counts.ReceivedMessages, isOnLoop: true);
-        Meter.Set(Operation.MessagePerByte, counts.SentBytes + counts.ReceivedBytes + Meter.SubmittedBytes, isOnLoop: true);
+        double bytes = counts.SentBytes + counts.ReceivedBytes + Meter.SubmittedBytes;
+        Meter.Set(Operation.MessagePerByte, bytes - counts.HandedOverBytes, isOnLoop: true);
+        Meter.Set(Operation.MessagePerByte, counts.HandedOverBytes, isOnLoop: false);
     }
 }

@@ -498,6 +498,8 @@ internal sealed class SimulatedNode : IOperationTarget
             PoolsMessages = PooledBodies.AreKept(_experiment.Network),
             PoolsSubmissions = PooledBodies.IncludeSubmissions(_experiment),
         };
+        if (LargeSends.LeaveLoop(_experiment, Container.Definition))
+            NetworkNode.HandOverSend = () => threads.HandOver(1);
         Runtime.Add(threads);
         return threads;
     }
