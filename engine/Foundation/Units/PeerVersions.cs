@@ -21,7 +21,7 @@ public static class PeerVersions
     /// <summary>The first version in which calls may enter the log: transactions that state their own size and accounts.</summary>
     public const int WithCalls = 6;
 
-    /// <summary>The first version whose validators all tell a question for their index from a subscription.</summary>
+    /// <summary>The first version whose validators all distinguish a question for their index from a subscription.</summary>
     public const int WithStreamQuestions = 6;
 
     /// <summary>The first version in which calls may name the keys of records, and snapshots may have records.</summary>

@@ -11,8 +11,9 @@ public static class LargeSends
     private const int CoresPerNodeMin = 4;
 
     /// <summary>Whether the nodes of a container hand over their large writes.</summary>
-    /// <param name="experiment">The scenario. With chunks below <see cref="BytesMin"/>, no write is large.</param>
+    /// <param name="experiment">The scenario. With a chunk or a window below <see cref="BytesMin"/>, no write is large.</param>
     /// <param name="container">One of its containers.</param>
     public static bool LeaveLoop(ExperimentDefinition experiment, Container container) =>
-        container.Cores >= CoresPerNodeMin * container.Nodes.Count && experiment.Network.Chunk.Bytes >= BytesMin;
+        container.Cores >= CoresPerNodeMin * container.Nodes.Count
+        && Math.Min(experiment.Network.Chunk.Bytes, experiment.Network.Window.Bytes) >= BytesMin;
 }

@@ -24,6 +24,22 @@ public sealed class FastStreamTests : IDisposable
         Assert.Equal([Given.V3], Subscribed());
     }
 
+    [Theory]
+    [InlineData(500, true)]
+    [InlineData(1_300, false)]
+    public void A_node_goes_back_to_a_publisher_that_answers_within_the_usual_time_out(int delayMs, bool goesBack)
+    {
+        FeedAndFallSilent(bytes: 30_000);
+        Answer(Given.V3, applied: 5);
+        _node.Run(160);
+        Answer(Given.V3, applied: 1);
+        _node.Run(delayMs);
+
+        Answer(Given.V2, applied: 1);
+
+        Assert.Equal(goesBack ? Given.V2 : Given.V3, Subscribed().Last());
+    }
+
     [Fact]
     public void A_node_stays_with_a_publisher_that_answers_although_it_has_nothing_new()
     {

@@ -127,5 +127,8 @@ internal sealed partial class MutableProject
 
     private static IEnumerable<MetadataReference> References() =>
         ((string)AppContext.GetData("TRUSTED_PLATFORM_ASSEMBLIES")!).Split(Path.PathSeparator)
-        .Where(File.Exists).Select(path => MetadataReference.CreateFromFile(path));
+        .Where(File.Exists).Select(path => MetadataReference.CreateFromFile(path).WithAliases(AliasesOf(path)));
+
+    /// <summary>The same alias as in the project Ordering.</summary>
+    private static string[] AliasesOf(string path) => Path.GetFileName(path) is "Blake3.Native.dll" ? ["Native"] : [];
 }

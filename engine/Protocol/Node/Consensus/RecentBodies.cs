@@ -33,7 +33,7 @@ internal sealed class RecentBodies(IMemoryPort memory, ByteCount limit, double s
     // For each node, the first entry that it lacks, and when that last changed or was not applied here yet.
     private readonly NodeMap<(LogIndex Next, VirtualTime At)> _progress = new();
 
-    // Scratch space of a review.
+    // During a review: the first entry that each node lacks.
     private readonly List<LogIndex> _needs = [];
 
     // The body that goes first, by the last review. The ones before it follow; after those, the oldest goes.
@@ -99,24 +99,23 @@ internal sealed class RecentBodies(IMemoryPort memory, ByteCount limit, double s
         _needs.Sort();
         while (_order.First is { } oldest && oldest.Value.Index < _needs[0])
             Drop(oldest);
-        LogIndex gapEnd = EndOfWidestGap(_needs);
-        _neededLast = _order.Last;
-        while (_neededLast is not null && _neededLast.Value.Index >= gapEnd)
-            _neededLast = _neededLast.Previous;
+        _neededLast = FindNeededLast();
         _needs.Clear();
     }
 
-    /// <summary>Of ascending positions, returns the one that is furthest ahead of the one before it. No node has as long a way to its next
-    /// body as to the body before that position.</summary>
-    private static LogIndex EndOfWidestGap(List<LogIndex> positions)
+    /// <summary>Finds the body that is furthest ahead of the nearest node that lacks it; null if none is kept.</summary>
+    private LinkedListNode<(LogIndex Index, BatchId Id)>? FindNeededLast()
     {
-        (LogIndex end, long widest) = (positions[0], 0);
-        for (int i = 1; i < positions.Count; i++)
+        LinkedListNode<(LogIndex Index, BatchId Id)>? found = null;
+        (int nearest, long furthest) = (_needs.Count - 1, -1);
+        for (LinkedListNode<(LogIndex Index, BatchId Id)>? kept = _order.Last; kept is not null; kept = kept.Previous)
         {
-            if (positions[i] - positions[i - 1] > widest)
-                (end, widest) = (positions[i], positions[i] - positions[i - 1]);
+            while (nearest > 0 && _needs[nearest] > kept.Value.Index)
+                nearest--;
+            if (kept.Value.Index - _needs[nearest] > furthest)
+                (found, furthest) = (kept, kept.Value.Index - _needs[nearest]);
         }
-        return end;
+        return found;
     }
 
     private bool MakeRoom(long bytes, bool limitBinds)

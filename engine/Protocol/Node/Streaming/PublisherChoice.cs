@@ -128,12 +128,12 @@ internal sealed class PublisherChoice
     /// there is none.</summary>
     public PublisherChange? LeaveDead(NodeId publisher, LogIndex received, VirtualTime now)
     {
-        NodeId ahead = Candidates.FirstOrDefault(v => v != publisher && !_standings.IsAsked(v) && _standings.Has(v, received.Next, now));
-        if (ahead.IsNone)
+        NodeId next = Candidates.FirstOrDefault(v => v != publisher && !_standings.IsAsked(v) && _standings.Has(v, received.Next, now));
+        if (next.IsNone)
             return null;
         OnUseless(publisher, now);
         // The publisher may only be paused, and then has kept the log for this node.
-        return new PublisherChange(ahead, IsWorthSnapshot: false);
+        return new PublisherChange(next, IsWorthSnapshot: false);
     }
 
     private NodeId[] Asked(IEnumerable<NodeId> validators)

@@ -310,11 +310,13 @@ internal sealed class StreamSubscriberActor : UntypedActor
     private void CheckFastStream()
     {
         NodeId former = _subscription.Publisher;
-        // An older validator would take a question for a new subscription.
-        if (_restoring || former.IsNone
-            || _ports.Peers?.Lanes.VersionOf(former, TrafficClass.Control) is > 0 and < PeerVersions.WithStreamQuestions)
+        if (_restoring || former.IsNone)
             return;
-        if (_subscription.CheckFastStream() is { } wait)
+        // An older validator would take a question for a new subscription. A lane that is down has no version, and may lead to one.
+        int version = _ports.Peers?.Lanes.VersionOf(former, TrafficClass.Control) ?? PeerVersions.Newest;
+        if (version is > 0 and < PeerVersions.WithStreamQuestions)
+            return;
+        if (_subscription.CheckFastStream(reachesPublisher: version > 0) is { } wait)
             _fastStreamTimer.Set(wait);
         ReportChange(former);
     }

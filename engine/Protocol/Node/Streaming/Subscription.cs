@@ -40,6 +40,9 @@ internal sealed class Subscription(NodeSettings settings, IClock clock, NodeLink
     // The validator that this node left for its silence, until any publisher is heard.
     private NodeId _silent;
 
+    // The publisher of a fast stream that this node took for dead, and until when the node returns to it if it answers after all.
+    private (NodeId Publisher, VirtualTime Until) _presumedDead;
+
     // The publisher that this node left although it worked, if it would rather go back than take a snapshot.
     private NodeId _wayBack;
 
@@ -102,7 +105,8 @@ internal sealed class Subscription(NodeSettings settings, IClock clock, NodeLink
     /// <param name="hasContent">Whether it has entries or state. It may then have waited on its way, so it answers no question.</param>
     public bool Hear(NodeId from, LogIndex reported, bool hasContent)
     {
-        if (from == _silent && from != Publisher)
+        bool wasOnlySlow = from == _presumedDead.Publisher && clock.Now < _presumedDead.Until;
+        if ((from == _silent || wasOnlySlow) && from != Publisher)
             ReturnTo(from);
         if (from == Publisher)
         {
@@ -193,24 +197,28 @@ internal sealed class Subscription(NodeSettings settings, IClock clock, NodeLink
     /// validator has in memory, and a disk that is busy with the log may never make up for that.</summary>
     /// <remarks>After half an election timeout of silence, the node asks the publisher and the other validators for their indices. It
     /// leaves after the other half if only the others have answered. So neither a publisher whose disk stalls nor a pause of this node is
-    /// taken for a death.</remarks>
-    /// <returns>When to call this again; null once the publisher has been asked and judged.</returns>
-    public Duration? CheckFastStream()
+    /// taken for a death. If the publisher is heard within the usual time-out, the node goes back. Otherwise a stall of several validators
+    /// would leave all their subscribers with the one that recovered first.</remarks>
+    /// <param name="reachesPublisher">Whether a question can be sent to the publisher.</param>
+    /// <returns>When to call this again; null once the publisher has answered or was left.</returns>
+    public Duration? CheckFastStream(bool reachesPublisher)
     {
         Duration patience = settings.Replica.ElectionTimeoutMin * _patience / 2;
         (VirtualTime? doubtedAt, _doubtedAt) = (_doubtedAt, null);
-        if (_followsParent || !_hearsPublisher || patience * 2 >= QuietMax)
+        if (_followsParent || !_hearsPublisher || _heardAt >= doubtedAt || patience * 2 >= QuietMax || Quiet >= QuietMax)
             return null;
-        if (doubtedAt is not null)
-        {
-            if (_heardAt < doubtedAt && _choice.LeaveDead(Publisher, Received, clock.Now) is { } change)
-                Change(change);
-            return null;
-        }
         if (Quiet < patience)
             return patience / 2;
+        if (doubtedAt is not null && _choice.LeaveDead(Publisher, Received, clock.Now) is { } change)
+        {
+            (NodeId, VirtualTime) left = (Publisher, _heardAt + QuietMax);
+            Change(change);
+            _presumedDead = left;
+            return null;
+        }
         _doubtedAt = clock.Now;
-        foreach (NodeId validator in _choice.AskOthers(Publisher).Append(Publisher))
+        NodeId[] others = _choice.AskOthers(Publisher);
+        foreach (NodeId validator in reachesPublisher ? [.. others, Publisher] : others)
             link.Send(validator, StreamSubscribe.Question, TrafficClass.Control);
         return patience;
     }
@@ -247,8 +255,8 @@ internal sealed class Subscription(NodeSettings settings, IClock clock, NodeLink
             Request(settings.Parent, StreamContent.None);
     }
 
-    /// <summary>The validator speaks again before any other has answered, so it was this node that was paused or cut off. That validator
-    /// has kept the log for it meanwhile; the others have not, and may have only a snapshot.</summary>
+    /// <summary>The validator speaks again, so it was not dead. If no other one has answered yet, it was this node that was paused or cut
+    /// off. That validator has kept the log for it meanwhile; the others have not, and may have only a snapshot.</summary>
     private void ReturnTo(NodeId validator)
     {
         if (!Publisher.IsNone && !_followsParent)
@@ -281,6 +289,7 @@ internal sealed class Subscription(NodeSettings settings, IClock clock, NodeLink
     {
         (Publisher, _wayBack, _hearsPublisher, _hasRaisedPatience) = (publisher, NodeId.None, false, false);
         _subscribedAt = _progressAt = clock.Now;
+        _presumedDead = _presumedDead.Publisher == publisher ? default : _presumedDead;
         (Reported, _subscribedAfter, _reportedBefore, _returnsAt, _gapAfter) = (Received, Received, null, null, null);
         _choice.Excuse();
         Request(publisher, settings.Follow);

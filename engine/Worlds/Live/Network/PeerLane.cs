@@ -157,10 +157,9 @@ internal sealed class PeerLane
             _options.Time, stop).ConfigureAwait(false);
         var limits = new LaneLimits(
             _options.Chunk.Bytes, Math.Min(_options.Window.Bytes, answer.Window), _options.PeerBuffer.Bytes, (int)_maxFrame);
-        if (_options.HandsOverLargeSends)
-            transport = new HandingOverTransport(transport);
+        ITransport writing = _options.HandsOverLargeSends ? new HandingOverTransport(transport) : transport;
         using var connection = new FramedConnection(
-            _options.Shaped(transport, _peer, _class), _queue, CreditOnlySink.Instance, limits, BufferSize,
+            _options.Shaped(writing, _peer, _class), _queue, CreditOnlySink.Instance, limits, BufferSize,
             () => _network.Drained(_peer, _class));
         using CancellationTokenRegistration closing = stop.Register(connection.Dispose);
         _network.Reached(_peer, except: this);

@@ -36,7 +36,7 @@ internal sealed class NodeWork(SimulatedNode node, CostTable costs)
         WorkTimes times = Metered(isOnLoop: true).Add(JobsOnLoop);
         MessageCounts counts = node.NetworkNode.Counts;
         times[WorkKind.Messages] += ((counts.SentMessages + counts.ReceivedMessages) * costs.MessageConstantNs)
-            + ((counts.SentBytes + counts.ReceivedBytes) * costs.MessagePerByteNs);
+            + ((counts.SentBytes - counts.HandedOverBytes + counts.ReceivedBytes) * costs.MessagePerByteNs);
         times[WorkKind.Compression] += node.NetworkNode.CompressionNs;
         times[WorkKind.Requests] += (node.Threads?.Meter.SubmittedBytes ?? 0) * costs.MessagePerByteNs;
         times[WorkKind.StateReads] += (node.Threads?.LookupsOnLoop ?? 0) * costs.StoreReadCpuNs;
@@ -47,6 +47,7 @@ internal sealed class NodeWork(SimulatedNode node, CostTable costs)
     public WorkTimes Elsewhere()
     {
         WorkTimes times = Metered(isOnLoop: false).Add(JobsElsewhere);
+        times[WorkKind.Messages] += node.NetworkNode.Counts.HandedOverBytes * costs.MessagePerByteNs;
         StoreUsage store = node.Store;
         // The threads that serve single requests check their signatures without a job.
         if (node.Threads is { } threads)
