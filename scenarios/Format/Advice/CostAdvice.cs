@@ -31,8 +31,9 @@ internal static class CostAdvice
             $"The cost table {name} was measured with the node of release {version}, and this is {ProgramRelease.Version}. {Remedy}");
         // `calibrate --quick` always prints an uncertainty with its factors.
         bool hasQuickFactors = experiment.Machine is { Uncertainty: > 0, CoreSpeed: not 1 };
-        warnings.When(hasQuickFactors && name.StartsWith(ReferenceTables.Measured, StringComparison.Ordinal), "costs.factors-of-reference",
-            $"The factors in `machine` scale the cost table {name}. If `calibrate --quick` printed them, they are meant for the faster "
+        bool isOfProcessor = ReferenceTables.OfProcessors.Any(processor => name.StartsWith(processor, StringComparison.Ordinal));
+        warnings.When(hasQuickFactors && isOfProcessor, "costs.factors-of-reference",
+            $"The factors in `machine` scale the cost table {name}. If `calibrate --quick` printed them, they are meant for the "
             + "table `reference`: set `costs: reference`, or `costs: unknown-disk`.");
         Clients(experiment, table, warnings);
         warnings.When(!experiment.Costs.Node.IsStated && (experiment.StartsCold || experiment.Workload.ClientHost is not null),

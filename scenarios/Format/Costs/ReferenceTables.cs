@@ -7,7 +7,10 @@ public static class ReferenceTables
     public const string Default = "reference";
 
     /// <summary>The table with which new scenarios start. Unlike the default, it describes the node of this release.</summary>
-    internal const string Measured = "skylake-2ghz";
+    internal const string Measured = "epyc-milan";
+
+    /// <summary>The tables of single processors. The names of their variants begin with these names.</summary>
+    internal static IReadOnlyList<string> OfProcessors { get; } = [Measured, "skylake-2ghz"];
 
     /// <summary>The names that a scenario can pin, such as <c>reference-0.3.0</c>. One of these tables equals the default.</summary>
     public static IEnumerable<string> Kept =>

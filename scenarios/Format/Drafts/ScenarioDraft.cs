@@ -104,7 +104,7 @@ public sealed record ScenarioDraft(string Name, IReadOnlyList<ContainerDraft> Co
         if (Network is not null)
             text.Append($"\nnetwork: {Network,-15} # `{ProgramName.Text} list` shows others, for example wan-3-regions\n");
         text.Append(Settings.Length > 0 ? "\n" + Settings : "").Append(DeploymentKeys is null ? Storage() : "");
-        text.Append($"\ncosts: {ReferenceTables.Measured}  # a slow server; `{ProgramName.Text} calibrate` measures one of yours\n");
+        text.Append($"\ncosts: {ReferenceTables.Measured}  # an AMD EPYC; `{ProgramName.Text} calibrate` measures one of yours\n");
         if (Contract is not null)
             text.Append("\nnode: { applyParallelism: 8 }  # the most threads for contracts; a node uses no more than it has cores\n");
         string mix = Contract is null ? "" : "\n  mix:  # add your other kinds; if many change one account, say so with `hot`"

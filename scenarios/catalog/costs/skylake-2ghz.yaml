@@ -1,6 +1,7 @@
 # An Intel Xeon (Skylake) of 2 GHz, as `aurigraph-sim calibrate` measured it on a shared virtual machine with two hardware threads.
 # That was with the node of release 0.5.0. Costs whose source begins with `converted` have changed since. Each is multiplied by the ratio of
 # `epyc-milan` to a calibration of 0.5.0 on the same kind of machine, and has not been checked on a Skylake.
+# The costs of hashing are not converted. With AVX-512, the managed BLAKE3 was already as fast as the native one is on the Milan.
 # The costs apply while all threads are busy, so leave `smtYield` at 1. The disk is that machine's; `skylake-2ghz-ssd` has a SATA SSD.
 # Costs whose source begins with `reference` were not measured. They come from the reference table.
 name: skylake-2ghz
@@ -11,7 +12,7 @@ kernel: { sha256PerByte: 3.28ns, copyPerByte: 0.0713ns, lookup: 24ns, verifyEd25
 machineSpeed: 0.378
 machineSpeedSpread: 1.37
 messageConstant: { value: 17.4us, uncertainty: 0.24, source: "measured: fitted to live reference networks; times 1.05 for busy siblings" }
-messagePerByte: { value: 0.667ns, uncertainty: 0.35, source: "converted: 0.407 ns times 1.64; known only together with writePerByte" }
+messagePerByte: { value: 0.639ns, uncertainty: 0.35, source: "converted: 0.407 ns times 1.57; known only together with writePerByte" }
 compressPerByte: { value: 4ns, uncertainty: 0.5, source: "reference: guess: the lower bound that Snappy's authors give, 250 MB/s on one core; data that does not compress is passed over faster" }
 decompressPerByte: { value: 2ns, uncertainty: 0.5, source: "reference: guess: their lower bound, too, 500 MB/s" }
 verifySignature:
@@ -21,7 +22,7 @@ verifySignature:
   ml-dsa-44: { value: 367us, uncertainty: 0.38, source: "measured: verification of 250 B with 16 keys in turn, BouncyCastle; times 1.50, as fitted for Ed25519 in live networks; times 1.05 for busy siblings" }
   ml-dsa-65: { value: 579us, uncertainty: 0.27, source: "measured: verification of 250 B with 16 keys in turn, BouncyCastle; times 1.50, as fitted for Ed25519 in live networks; times 1.05 for busy siblings" }
   ml-dsa-87: { value: 952us, uncertainty: 0.39, source: "measured: verification of 250 B with 16 keys in turn, BouncyCastle; times 1.50, as fitted for Ed25519 in live networks; times 1.05 for busy siblings" }
-verifyGroupSpeedup: 6.6  # converted: as in epyc-milan; both processors use the same code for AVX2
+verifyGroupSpeedup: 6.64  # converted: as in epyc-milan; both processors use the same code for AVX2
 hashConstant: { value: 260ns, uncertainty: 0.53, source: "measured: BLAKE3 of 256 B minus its bytes, in one process; times 1.05 for busy siblings" }
 hashPerByte: { value: 0.21ns, uncertainty: 0.95, source: "measured: fitted to live reference networks; times 1.05 for busy siblings" }
 batchPerTransaction: { value: 195ns, uncertainty: 0.38, source: "measured: fitted to live reference networks; known only together with applyPerTransaction; times 1.05 for busy siblings" }
@@ -54,7 +55,7 @@ coldHandOver: { value: 890us, uncertainty: 0.32, source: "measured: fitted to li
 lookUpPerAccount: { value: 452ns, uncertainty: 0.95, source: "measured: fitted to live reference networks; times 1.05 for busy siblings" }
 syncCpu: { value: 68.4us, uncertainty: 0.41, source: "measured: fitted to live reference networks; times 1.05 for busy siblings" }
 coldSync: { value: 259us, uncertainty: 0.42, source: "measured: fitted to live reference networks; times 1.05 for busy siblings" }
-writePerByte: { value: 0.67ns, uncertainty: 0.35, source: "converted: 2.04 ns times 0.328" }
+writePerByte: { value: 0.642ns, uncertainty: 0.35, source: "converted: 2.04 ns times 0.315" }
 diskSyncSpread: 0.181
 diskSyncOvertaking: 0.0788
 checkpointConstant: { value: 1.44ms, uncertainty: 0.68, source: "measured: fitted to live reference networks; times 1.05 for busy siblings" }
@@ -65,9 +66,9 @@ storeWritePerAccount: { value: 3.65us, uncertainty: 0.26, source: "measured: fit
 idlePerProcess: { value: 25ms, uncertainty: 0.19, source: "measured: fitted to live reference networks; times 1.05 for busy siblings" }
 idlePerNode: { value: 4.99ms, uncertainty: 0.19, source: "measured: fitted to live reference networks; known only together with idlePerProcess; times 1.05 for busy siblings" }
 allocationPerMessage: { value: 1090B, uncertainty: 0.34, source: "measured: fitted to live reference networks" }
-allocationPerByte: 1.51  # converted: 1.17 times 1.29
-allocationPerTransaction: { value: 11B, uncertainty: 0.95, source: "converted: 61 B times 0.18" }
-collection: { value: 5.11ms, uncertainty: 0.51, source: "converted: 3.75 ms times 1.36" }
+allocationPerByte: 1.43  # converted: 1.17 times 1.22
+allocationPerTransaction: { value: 15B, uncertainty: 0.95, source: "converted: 61 B times 0.25" }
+collection: { value: 4.54ms, uncertainty: 0.51, source: "converted: 3.75 ms times 1.21" }
 startCpu: { value: 3.28s, uncertainty: 0.49, source: "measured: fitted to live reference networks; times 1.05 for busy siblings" }
 warmUpCpu: { value: 175ms, uncertainty: 0.49, source: "measured: fitted to live reference networks; times 1.05 for busy siblings" }
 compileCpu: { value: 498ms, uncertainty: 0.37, source: "measured: fitted to live reference networks; times 1.05 for busy siblings" }
@@ -110,7 +111,7 @@ memoryPerNode: { value: 2.36MB, uncertainty: 0.95, source: "measured: fitted to 
 memoryPerConnection: { value: 9.5KB, uncertainty: 0.95, source: "measured: fitted to the peak memory of 68 containers of live runs" }
 memoryPerLogEntry: { value: 950B, uncertainty: 0.72, source: "measured: fitted to the peak memory of 68 containers of live runs" }
 memoryPerQueuedTransaction: { value: 0B, uncertainty: 0.95, source: "measured: fitted to the peak memory of 68 containers of live runs" }
-memoryBodyGarbage: { value: 2.61MB, uncertainty: 0.95, source: "converted: as in epyc-milan, because memory does not depend on the processor" }
-memoryLedgerGarbage: { value: 1.47MB, uncertainty: 0.95, source: "converted: as in epyc-milan" }
+memoryBodyGarbage: { value: 2.91MB, uncertainty: 0.95, source: "converted: as in epyc-milan, because memory does not depend on the processor" }
+memoryLedgerGarbage: { value: 1.64MB, uncertainty: 0.95, source: "converted: as in epyc-milan" }
 memoryPerStatus: { value: 1020B, uncertainty: 0.43, source: "measured: fitted to the peak memory of 68 containers of live runs" }
-memoryPerBodyRate: { value: 5860B, uncertainty: 0.95, source: "converted: as in epyc-milan" }
+memoryPerBodyRate: { value: 102KB, uncertainty: 0.95, source: "converted: as in epyc-milan" }

@@ -5,19 +5,20 @@ warmup: 16s
 duration: 10s
 drain: 3s
 deployment:
-  hosts: [{ id: here, cores: 2, memory: 25273MB }]
+  hosts: [{ id: here, cores: 2, memory: 25272MB }]
   containers:
-    - { role: validator, count: 1, nodes: 5, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
-    - { role: business, count: 1, nodes: 2, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
+    - { role: validator, count: 1, nodes: 7, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
+    - { role: business, count: 1, nodes: 1, cores: 0.7, memory: 1GB, host: here, cpuLimit: quota }
+    - { role: slim, count: 1, nodes: 1, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
 network: { nic: 25Gbps, default: { latency: 10us }, local: { latency: 10us, bandwidth: 25Gbps } }
-consensus: { electionTimeout: 2s, heartbeat: 100ms, dissemination: leader }
-batching: { maxDelay: 8ms }
-storage: { state: memory, cache: 32MB, writeBuffer: 64MB }
+consensus: { electionTimeout: 2s, heartbeat: 200ms, dissemination: leader }
+batching: { maxDelay: 40ms }
+storage: { state: disk, cache: 8MB, writeBuffer: 8MB }
 crypto: { scheme: none }
 costs: costs.yaml
 runtime: { start: cold }
 workload:
-  client: { protocol: grpc-batch, host: here }
+  client: { protocol: driver, host: here }
   transactionSize: 1500B
-  accounts: { count: 30000 }
-  stages: [ { rate: 0/s, for: 4s }, { rate: 3246/s, for: rest } ]
+  accounts: { count: 100000 }
+  stages: [ { rate: 0/s, for: 4s }, { rate: 1632/s, for: rest } ]

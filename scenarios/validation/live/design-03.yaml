@@ -7,19 +7,20 @@ drain: 0s
 deployment:
   hosts: []
   containers:
-    - { role: validator, count: 1, nodes: 5, cores: 2, memory: 1GB }
+    - { role: validator, count: 1, nodes: 3, cores: 2, memory: 1GB }
     - { role: business, count: 1, nodes: 2, cores: 2, memory: 1GB }
-network: { nic: 17.2Mbps, default: { latency: 10us }, local: { latency: 10us, bandwidth: 25Gbps } }
-consensus: { electionTimeout: 2s, heartbeat: 100ms, dissemination: leader }
-batching: { maxDelay: 26ms, maxTransactions: 200 }
-storage: { state: memory, cache: 8MB, writeBuffer: 8MB }
+    - { role: slim, count: 1, nodes: 3, cores: 2, memory: 1GB }
+network: { nic: 25Gbps, default: { latency: 10us }, local: { latency: 10us, bandwidth: 25Gbps } }
+consensus: { electionTimeout: 2s, heartbeat: 50ms, dissemination: leader }
+batching: { maxDelay: 66ms, maxTransactions: 200 }
+storage: { state: memory, cache: 32MB, writeBuffer: 8MB }
 crypto: { scheme: none }
-costs: costs.yaml
+costs: { base: costs.yaml, diskBandwidth: 5.72MB/s }
 runtime: { start: cold }
 workload:
   client: { protocol: driver }
-  transactionSize: 128B
+  transactionSize: 600B
   accounts: { count: 30000 }
-  stages: [ { rate: 30280/s, for: rest } ]
+  stages: [ { rate: 4113/s, for: rest } ]
 live: { emulateHardware: true }
 mempool: { maxTransactions: 1K }

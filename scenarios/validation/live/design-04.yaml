@@ -5,21 +5,19 @@ warmup: 14s
 duration: 18s
 drain: 0s
 deployment:
-  hosts: [{ id: here, cores: 2, memory: 25273MB }]
+  hosts: [{ id: here, cores: 2, memory: 25272MB }]
   containers:
     - { role: validator, count: 1, nodes: 3, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
     - { role: business, count: 1, nodes: 2, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
-    - { role: slim, count: 1, nodes: 3, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
 network: { nic: 25Gbps, default: { latency: 10us }, local: { latency: 10us, bandwidth: 25Gbps } }
-consensus: { electionTimeout: 2s, heartbeat: 100ms, dissemination: parallel }
-batching: { maxDelay: 32ms }
-storage: { state: memory, cache: 8MB, writeBuffer: 64MB }
-crypto: { scheme: ed25519 }
+consensus: { electionTimeout: 2s, heartbeat: 50ms, dissemination: parallel }
+batching: { maxDelay: 27ms }
+storage: { state: memory, cache: 8MB, writeBuffer: 8MB, checkpointInterval: 4s, nonces: ordered }
+crypto: { scheme: none }
 costs: costs.yaml
 runtime: { start: cold }
 workload:
-  client: { protocol: driver, host: here }
-  transactionSize: 128B
-  accounts: { count: 30000 }
-  stages: [ { rate: 12276/s, for: rest } ]
-node: { threads: 1 }
+  client: { protocol: grpc-batch, host: here }
+  transactionSize: 250B
+  accounts: { count: 1000000 }
+  stages: [ { rate: 800000/s, for: rest } ]

@@ -5,19 +5,20 @@ warmup: 10s
 duration: 8s
 drain: 3s
 deployment:
-  hosts: [{ id: here, cores: 2, memory: 25273MB }]
+  hosts: [{ id: here, cores: 2, memory: 25272MB }]
   containers:
-    - { role: validator, count: 4, nodes: 1, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
-    - { role: business, count: 1, nodes: 2, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
-network: { nic: 25Gbps, default: { latency: 10us }, local: { latency: 10us, bandwidth: 25Gbps } }
+    - { role: validator, count: 1, nodes: 7, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
+    - { role: business, count: 1, nodes: 1, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
+network: { nic: 25Gbps, default: { latency: 5ms }, local: { latency: 5ms, bandwidth: 25Gbps } }
 consensus: { electionTimeout: 2s, heartbeat: 200ms, dissemination: parallel }
-batching: { maxDelay: 7ms }
-storage: { state: memory, cache: 8MB, writeBuffer: 64MB, checkpointInterval: 4s, nonces: ordered }
+batching: { maxDelay: 13ms }
+storage: { state: disk, cache: 32MB, writeBuffer: 16MB }
 crypto: { scheme: ml-dsa-44 }
 costs: costs.yaml
 runtime: { start: cold }
 workload:
-  client: { protocol: http, host: here }
-  transactionSize: 128B
-  accounts: { count: 2000000 }
-  stages: [ { rate: 28/s, for: rest } ]
+  client: { protocol: grpc, host: here }
+  transactionSize: 1500B
+  accounts: { count: 300000 }
+  stages: [ { rate: 20/s, for: rest } ]
+live: { emulateNetwork: true }

@@ -7,19 +7,19 @@ drain: 0s
 deployment:
   hosts: []
   containers:
-    - { role: validator, count: 1, nodes: 7, cores: 2, memory: 1GB }
+    - { role: validator, count: 5, nodes: 1, cores: 2, memory: 1GB }
     - { role: business, count: 1, nodes: 1, cores: 2, memory: 1GB }
 network: { nic: 25Gbps, default: { latency: 10us }, local: { latency: 10us, bandwidth: 25Gbps } }
-consensus: { electionTimeout: 2s, heartbeat: 50ms, dissemination: parallel }
-batching: { maxDelay: 33ms, maxTransactions: 200 }
-storage: { state: memory, cache: 32MB, writeBuffer: 64MB }
+consensus: { electionTimeout: 2s, heartbeat: 100ms, dissemination: parallel }
+batching: { maxDelay: 32ms, maxTransactions: 200 }
+storage: { state: disk, cache: 8MB, writeBuffer: 64MB }
 crypto: { scheme: none }
-costs: { base: costs.yaml, diskBandwidth: 3.58MB/s }
+costs: { base: costs.yaml, diskReadIops: 1211/s }
 runtime: { start: cold }
 workload:
-  client: { protocol: grpc-batch }
-  transactionSize: 600B
-  accounts: { count: 30000 }
-  stages: [ { rate: 723/s, for: rest } ]
+  client: { protocol: driver }
+  transactionSize: 128B
+  accounts: { count: 500000 }
+  stages: [ { rate: 1785/s, for: rest } ]
 live: { emulateHardware: true }
 mempool: { maxTransactions: 1K }

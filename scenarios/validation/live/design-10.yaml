@@ -5,20 +5,21 @@ warmup: 16s
 duration: 10s
 drain: 3s
 deployment:
-  hosts: [{ id: here, cores: 2, memory: 25273MB }]
+  hosts: [{ id: here, cores: 2, memory: 25272MB }]
   containers:
-    - { role: validator, count: 1, nodes: 7, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
+    - { role: validator, count: 1, nodes: 1, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
     - { role: business, count: 1, nodes: 1, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
     - { role: slim, count: 1, nodes: 3, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
-network: { nic: 25Gbps, default: { latency: 10us }, local: { latency: 10us, bandwidth: 25Gbps } }
-consensus: { electionTimeout: 2s, heartbeat: 50ms, dissemination: leader }
+network: { nic: 25Gbps, default: { latency: 2ms }, local: { latency: 2ms, bandwidth: 25Gbps } }
+consensus: { electionTimeout: 2s, heartbeat: 50ms, dissemination: parallel }
 batching: { maxDelay: 14ms }
-storage: { state: memory, cache: 32MB, writeBuffer: 16MB }
-crypto: { scheme: ed25519 }
+storage: { state: memory, cache: 8MB, writeBuffer: 64MB }
+crypto: { scheme: none }
 costs: costs.yaml
 runtime: { start: cold }
 workload:
-  client: { protocol: driver, host: here }
-  transactionSize: 128B
-  accounts: { count: 100000 }
-  stages: [ { rate: 0/s, for: 4s }, { rate: 2081/s, for: rest } ]
+  client: { protocol: grpc, host: here }
+  transactionSize: 600B
+  accounts: { count: 30000 }
+  stages: [ { rate: 0/s, for: 4s }, { rate: 5950/s, for: rest } ]
+live: { emulateNetwork: true }

@@ -7,20 +7,19 @@ drain: 0s
 deployment:
   hosts: []
   containers:
-    - { role: validator, count: 3, nodes: 1, cores: 2, memory: 1GB }
+    - { role: validator, count: 1, nodes: 7, cores: 2, memory: 1GB }
     - { role: business, count: 1, nodes: 1, cores: 2, memory: 1GB }
-    - { role: slim, count: 1, nodes: 3, cores: 2, memory: 1GB }
-network: { nic: 25Gbps, default: { latency: 10us }, local: { latency: 10us, bandwidth: 25Gbps } }
+network: { nic: 18.2Mbps, default: { latency: 10us }, local: { latency: 10us, bandwidth: 25Gbps } }
 consensus: { electionTimeout: 2s, heartbeat: 200ms, dissemination: parallel }
-batching: { maxDelay: 41ms, maxTransactions: 200 }
-storage: { state: disk, cache: 32MB, writeBuffer: 16MB }
+batching: { maxDelay: 25ms, maxTransactions: 200 }
+storage: { state: memory, cache: 32MB, writeBuffer: 16MB }
 crypto: { scheme: none }
-costs: { base: costs.yaml, diskReadIops: 921/s }
+costs: costs.yaml
 runtime: { start: cold }
 workload:
-  client: { protocol: grpc-batch }
-  transactionSize: 250B
-  accounts: { count: 500000 }
-  stages: [ { rate: 1324/s, for: rest } ]
+  client: { protocol: driver }
+  transactionSize: 128B
+  accounts: { count: 30000 }
+  stages: [ { rate: 5041/s, for: rest } ]
 live: { emulateHardware: true }
 mempool: { maxTransactions: 1K }

@@ -7,20 +7,20 @@ drain: 0s
 deployment:
   hosts: []
   containers:
-    - { role: validator, count: 1, nodes: 4, cores: 2, memory: 1GB }
-    - { role: business, count: 1, nodes: 2, cores: 2, memory: 1GB }
+    - { role: validator, count: 1, nodes: 1, cores: 2, memory: 1GB }
+    - { role: business, count: 1, nodes: 1, cores: 2, memory: 1GB }
     - { role: slim, count: 1, nodes: 1, cores: 2, memory: 1GB }
-network: { nic: 15.5Mbps, default: { latency: 10us }, local: { latency: 10us, bandwidth: 25Gbps } }
+network: { nic: 25Gbps, default: { latency: 10us }, local: { latency: 10us, bandwidth: 25Gbps } }
 consensus: { electionTimeout: 2s, heartbeat: 100ms, dissemination: leader }
-batching: { maxDelay: 31ms, maxTransactions: 200 }
-storage: { state: memory, cache: 8MB, writeBuffer: 8MB }
+batching: { maxDelay: 58ms, maxTransactions: 200 }
+storage: { state: disk, cache: 8MB, writeBuffer: 16MB }
 crypto: { scheme: none }
-costs: costs.yaml
+costs: { base: costs.yaml, diskReadIops: 1854/s }
 runtime: { start: cold }
 workload:
-  client: { protocol: driver }
-  transactionSize: 128B
-  accounts: { count: 30000 }
-  stages: [ { rate: 27280/s, for: rest } ]
+  client: { protocol: grpc-batch }
+  transactionSize: 250B
+  accounts: { count: 500000 }
+  stages: [ { rate: 2116/s, for: rest } ]
 live: { emulateHardware: true }
 mempool: { maxTransactions: 1K }

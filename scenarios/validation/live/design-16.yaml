@@ -5,19 +5,20 @@ warmup: 18s
 duration: 18s
 drain: 0s
 deployment:
-  hosts: [{ id: here, cores: 2, memory: 25273MB }]
+  hosts: [{ id: here, cores: 2, memory: 25272MB }]
   containers:
-    - { role: validator, count: 1, nodes: 4, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
-    - { role: business, count: 1, nodes: 1, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
+    - { role: validator, count: 1, nodes: 5, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
+    - { role: business, count: 1, nodes: 2, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
+    - { role: slim, count: 1, nodes: 3, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
 network: { nic: 25Gbps, default: { latency: 10us }, local: { latency: 10us, bandwidth: 25Gbps } }
-consensus: { electionTimeout: 2s, heartbeat: 50ms, dissemination: parallel }
-batching: { maxDelay: 25ms }
-storage: { state: memory, cache: 32MB, writeBuffer: 64MB, checkpointInterval: 4s, nonces: ordered }
-crypto: { scheme: ed25519 }
+consensus: { electionTimeout: 2s, heartbeat: 200ms, dissemination: parallel }
+batching: { maxDelay: 51ms }
+storage: { state: memory, cache: 8MB, writeBuffer: 16MB }
+crypto: { scheme: none }
 costs: costs.yaml
 runtime: { start: cold }
 workload:
   client: { protocol: http, host: here }
   transactionSize: 250B
-  accounts: { count: 1000000 }
-  stages: [ { rate: 6840/s, for: rest } ]
+  accounts: { count: 300000 }
+  stages: [ { rate: 18207/s, for: rest } ]

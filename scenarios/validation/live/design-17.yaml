@@ -5,19 +5,19 @@ warmup: 10s
 duration: 8s
 drain: 3s
 deployment:
-  hosts: [{ id: here, cores: 2, memory: 25273MB }]
+  hosts: [{ id: here, cores: 2, memory: 25272MB }]
   containers:
-    - { role: validator, count: 3, nodes: 1, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
+    - { role: validator, count: 1, nodes: 4, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
     - { role: business, count: 1, nodes: 2, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
 network: { nic: 25Gbps, default: { latency: 10us }, local: { latency: 10us, bandwidth: 25Gbps } }
 consensus: { electionTimeout: 2s, heartbeat: 200ms, dissemination: parallel }
-batching: { maxDelay: 23ms }
-storage: { state: memory, cache: 8MB, writeBuffer: 8MB }
+batching: { maxDelay: 7ms }
+storage: { state: memory, cache: 8MB, writeBuffer: 16MB }
 crypto: { scheme: ed25519 }
 costs: costs.yaml
 runtime: { start: cold }
 workload:
-  client: { protocol: grpc-batch, host: here }
-  transactionSize: 600B
-  accounts: { count: 100000 }
-  stages: [ { rate: 4351/s, for: rest } ]
+  client: { protocol: driver, host: here }
+  transactionSize: 1500B
+  accounts: { count: 30000 }
+  stages: [ { rate: 7207/s, for: rest } ]

@@ -7,19 +7,19 @@ drain: 0s
 deployment:
   hosts: []
   containers:
-    - { role: validator, count: 1, nodes: 1, cores: 2, memory: 1GB }
+    - { role: validator, count: 1, nodes: 3, cores: 2, memory: 1GB }
     - { role: business, count: 1, nodes: 1, cores: 2, memory: 1GB }
-network: { nic: 25Gbps, default: { latency: 10us }, local: { latency: 10us, bandwidth: 25Gbps } }
-consensus: { electionTimeout: 2s, heartbeat: 50ms, dissemination: parallel }
-batching: { maxDelay: 56ms, maxTransactions: 200 }
-storage: { state: disk, cache: 32MB, writeBuffer: 16MB }
+network: { nic: 33.8Mbps, default: { latency: 10us }, local: { latency: 10us, bandwidth: 25Gbps } }
+consensus: { electionTimeout: 2s, heartbeat: 50ms, dissemination: leader }
+batching: { maxDelay: 28ms, maxTransactions: 200 }
+storage: { state: memory, cache: 32MB, writeBuffer: 8MB }
 crypto: { scheme: none }
-costs: { base: costs.yaml, diskReadIops: 623/s }
+costs: costs.yaml
 runtime: { start: cold }
 workload:
-  client: { protocol: grpc-batch }
+  client: { protocol: driver }
   transactionSize: 250B
-  accounts: { count: 500000 }
-  stages: [ { rate: 873/s, for: rest } ]
+  accounts: { count: 30000 }
+  stages: [ { rate: 33720/s, for: rest } ]
 live: { emulateHardware: true }
 mempool: { maxTransactions: 1K }

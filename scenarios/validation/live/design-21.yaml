@@ -5,21 +5,20 @@ warmup: 10s
 duration: 8s
 drain: 3s
 deployment:
-  hosts: [{ id: here, cores: 2, memory: 25273MB }]
+  hosts: [{ id: here, cores: 2, memory: 25272MB }]
   containers:
-    - { role: validator, count: 1, nodes: 7, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
+    - { role: validator, count: 1, nodes: 1, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
     - { role: business, count: 1, nodes: 1, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
-    - { role: slim, count: 1, nodes: 1, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
-network: { nic: 25Gbps, default: { latency: 2ms }, local: { latency: 2ms, bandwidth: 25Gbps } }
-consensus: { electionTimeout: 2s, heartbeat: 50ms, dissemination: leader }
-batching: { maxDelay: 10ms }
-storage: { state: disk, cache: 32MB, writeBuffer: 16MB }
+    - { role: slim, count: 1, nodes: 3, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
+network: { nic: 25Gbps, default: { latency: 10us }, local: { latency: 10us, bandwidth: 25Gbps } }
+consensus: { electionTimeout: 2s, heartbeat: 100ms, dissemination: leader }
+batching: { maxDelay: 29ms }
+storage: { state: disk, cache: 32MB, writeBuffer: 64MB }
 crypto: { scheme: none }
 costs: costs.yaml
 runtime: { start: cold }
 workload:
-  client: { protocol: grpc, host: here }
-  transactionSize: 250B
+  client: { protocol: grpc-batch, host: here }
+  transactionSize: 600B
   accounts: { count: 300000 }
-  stages: [ { rate: 69/s, for: rest } ]
-live: { emulateNetwork: true }
+  stages: [ { rate: 843/s, for: rest } ]

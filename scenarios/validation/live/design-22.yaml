@@ -5,20 +5,20 @@ warmup: 16s
 duration: 10s
 drain: 3s
 deployment:
-  hosts: [{ id: here, cores: 2, memory: 25273MB }]
+  hosts: [{ id: here, cores: 2, memory: 25272MB }]
   containers:
-    - { role: validator, count: 1, nodes: 3, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
+    - { role: validator, count: 3, nodes: 1, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
     - { role: business, count: 1, nodes: 1, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
     - { role: slim, count: 1, nodes: 1, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
 network: { nic: 25Gbps, default: { latency: 10us }, local: { latency: 10us, bandwidth: 25Gbps } }
-consensus: { electionTimeout: 2s, heartbeat: 100ms, dissemination: leader }
-batching: { maxDelay: 31ms }
-storage: { state: disk, cache: 8MB, writeBuffer: 16MB }
-crypto: { scheme: none }
+consensus: { electionTimeout: 2s, heartbeat: 100ms, dissemination: parallel }
+batching: { maxDelay: 7ms }
+storage: { state: disk, cache: 8MB, writeBuffer: 64MB }
+crypto: { scheme: ed25519 }
 costs: costs.yaml
 runtime: { start: cold }
 workload:
-  client: { protocol: grpc, host: here }
-  transactionSize: 600B
-  accounts: { count: 100000 }
-  stages: [ { rate: 0/s, for: 4s }, { rate: 890/s, for: rest } ]
+  client: { protocol: grpc-batch, host: here }
+  transactionSize: 250B
+  accounts: { count: 300000 }
+  stages: [ { rate: 0/s, for: 4s }, { rate: 3395/s, for: rest } ]

@@ -7,20 +7,19 @@ drain: 0s
 deployment:
   hosts: []
   containers:
-    - { role: validator, count: 1, nodes: 3, cores: 2, memory: 1GB }
-    - { role: business, count: 1, nodes: 1, cores: 2, memory: 1GB }
-    - { role: slim, count: 1, nodes: 1, cores: 2, memory: 1GB }
+    - { role: validator, count: 4, nodes: 1, cores: 2, memory: 1GB }
+    - { role: business, count: 1, nodes: 2, cores: 2, memory: 1GB }
 network: { nic: 25Gbps, default: { latency: 10us }, local: { latency: 10us, bandwidth: 25Gbps } }
-consensus: { electionTimeout: 2s, heartbeat: 200ms, dissemination: leader }
-batching: { maxDelay: 61ms, maxTransactions: 200 }
+consensus: { electionTimeout: 2s, heartbeat: 200ms, dissemination: parallel }
+batching: { maxDelay: 43ms, maxTransactions: 200 }
 storage: { state: memory, cache: 8MB, writeBuffer: 64MB }
 crypto: { scheme: none }
-costs: { base: costs.yaml, diskBandwidth: 6.02MB/s }
+costs: { base: costs.yaml, diskBandwidth: 5.85MB/s }
 runtime: { start: cold }
 workload:
   client: { protocol: driver }
   transactionSize: 600B
   accounts: { count: 30000 }
-  stages: [ { rate: 4640/s, for: rest } ]
+  stages: [ { rate: 16720/s, for: rest } ]
 live: { emulateHardware: true }
 mempool: { maxTransactions: 1K }

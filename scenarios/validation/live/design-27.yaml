@@ -7,20 +7,20 @@ drain: 0s
 deployment:
   hosts: []
   containers:
-    - { role: validator, count: 1, nodes: 7, cores: 2, memory: 1GB }
+    - { role: validator, count: 1, nodes: 3, cores: 2, memory: 1GB }
     - { role: business, count: 1, nodes: 2, cores: 2, memory: 1GB }
-    - { role: slim, count: 1, nodes: 3, cores: 2, memory: 1GB }
-network: { nic: 15.4Mbps, default: { latency: 10us }, local: { latency: 10us, bandwidth: 25Gbps } }
-consensus: { electionTimeout: 2s, heartbeat: 100ms, dissemination: parallel }
-batching: { maxDelay: 34ms, maxTransactions: 200 }
-storage: { state: memory, cache: 8MB, writeBuffer: 64MB }
+    - { role: slim, count: 1, nodes: 1, cores: 2, memory: 1GB }
+network: { nic: 25Gbps, default: { latency: 10us }, local: { latency: 10us, bandwidth: 25Gbps } }
+consensus: { electionTimeout: 2s, heartbeat: 50ms, dissemination: leader }
+batching: { maxDelay: 30ms, maxTransactions: 200 }
+storage: { state: memory, cache: 32MB, writeBuffer: 8MB }
 crypto: { scheme: none }
-costs: costs.yaml
+costs: { base: costs.yaml, diskBandwidth: 7.6MB/s }
 runtime: { start: cold }
 workload:
   client: { protocol: driver }
-  transactionSize: 250B
+  transactionSize: 600B
   accounts: { count: 30000 }
-  stages: [ { rate: 2167/s, for: rest } ]
+  stages: [ { rate: 6143/s, for: rest } ]
 live: { emulateHardware: true }
 mempool: { maxTransactions: 1K }

@@ -5,19 +5,21 @@ warmup: 16s
 duration: 10s
 drain: 3s
 deployment:
-  hosts: [{ id: here, cores: 2, memory: 25273MB }]
+  hosts: [{ id: here, cores: 2, memory: 25272MB }]
   containers:
-    - { role: validator, count: 1, nodes: 1, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
+    - { role: validator, count: 1, nodes: 5, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
     - { role: business, count: 1, nodes: 1, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
-network: { nic: 25Gbps, default: { latency: 10us }, local: { latency: 10us, bandwidth: 25Gbps } }
-consensus: { electionTimeout: 2s, heartbeat: 100ms, dissemination: leader }
-batching: { maxDelay: 8ms }
-storage: { state: disk, cache: 32MB, writeBuffer: 8MB }
+    - { role: slim, count: 1, nodes: 3, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
+network: { nic: 25Gbps, default: { latency: 2ms }, local: { latency: 2ms, bandwidth: 25Gbps } }
+consensus: { electionTimeout: 2s, heartbeat: 200ms, dissemination: parallel }
+batching: { maxDelay: 42ms }
+storage: { state: memory, cache: 8MB, writeBuffer: 64MB }
 crypto: { scheme: ed25519 }
 costs: costs.yaml
 runtime: { start: cold }
 workload:
-  client: { protocol: driver, host: here }
-  transactionSize: 250B
-  accounts: { count: 30000 }
-  stages: [ { rate: 0/s, for: 4s }, { rate: 4899/s, for: rest } ]
+  client: { protocol: http, host: here }
+  transactionSize: 600B
+  accounts: { count: 300000 }
+  stages: [ { rate: 0/s, for: 4s }, { rate: 4336/s, for: rest } ]
+live: { emulateNetwork: true }

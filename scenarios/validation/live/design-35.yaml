@@ -7,19 +7,19 @@ drain: 0s
 deployment:
   hosts: []
   containers:
-    - { role: validator, count: 1, nodes: 3, cores: 2, memory: 1GB }
+    - { role: validator, count: 1, nodes: 4, cores: 2, memory: 1GB }
     - { role: business, count: 1, nodes: 1, cores: 2, memory: 1GB }
 network: { nic: 25Gbps, default: { latency: 10us }, local: { latency: 10us, bandwidth: 25Gbps } }
-consensus: { electionTimeout: 2s, heartbeat: 50ms, dissemination: leader }
-batching: { maxDelay: 49ms, maxTransactions: 200 }
+consensus: { electionTimeout: 2s, heartbeat: 200ms, dissemination: parallel }
+batching: { maxDelay: 55ms, maxTransactions: 200 }
 storage: { state: disk, cache: 32MB, writeBuffer: 16MB }
 crypto: { scheme: none }
-costs: { base: costs.yaml, diskReadIops: 623/s }
+costs: { base: costs.yaml, diskReadIops: 573/s }
 runtime: { start: cold }
 workload:
   client: { protocol: driver }
-  transactionSize: 128B
+  transactionSize: 250B
   accounts: { count: 500000 }
-  stages: [ { rate: 261/s, for: rest } ]
+  stages: [ { rate: 152/s, for: rest } ]
 live: { emulateHardware: true }
 mempool: { maxTransactions: 1K }

@@ -5,20 +5,20 @@ warmup: 16s
 duration: 10s
 drain: 3s
 deployment:
-  hosts: [{ id: here, cores: 2, memory: 25273MB }]
+  hosts: [{ id: here, cores: 2, memory: 25272MB }]
   containers:
-    - { role: validator, count: 3, nodes: 1, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
-    - { role: business, count: 1, nodes: 1, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
+    - { role: validator, count: 1, nodes: 7, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
+    - { role: business, count: 1, nodes: 1, cores: 0.7, memory: 1GB, host: here, cpuLimit: quota }
 network: { nic: 25Gbps, default: { latency: 5ms }, local: { latency: 5ms, bandwidth: 25Gbps } }
-consensus: { electionTimeout: 2s, heartbeat: 100ms, dissemination: leader }
-batching: { maxDelay: 57ms }
-storage: { state: disk, cache: 8MB, writeBuffer: 64MB }
+consensus: { electionTimeout: 2s, heartbeat: 50ms, dissemination: parallel }
+batching: { maxDelay: 21ms }
+storage: { state: memory, cache: 8MB, writeBuffer: 64MB }
 crypto: { scheme: ed25519 }
 costs: costs.yaml
 runtime: { start: cold }
 workload:
-  client: { protocol: http, host: here }
-  transactionSize: 250B
-  accounts: { count: 30000 }
-  stages: [ { rate: 0/s, for: 4s }, { rate: 1129/s, for: rest } ]
+  client: { protocol: driver, host: here }
+  transactionSize: 600B
+  accounts: { count: 300000 }
+  stages: [ { rate: 0/s, for: 4s }, { rate: 16637/s, for: rest } ]
 live: { emulateNetwork: true }

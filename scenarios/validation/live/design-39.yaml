@@ -7,20 +7,20 @@ drain: 0s
 deployment:
   hosts: []
   containers:
-    - { role: validator, count: 5, nodes: 1, cores: 2, memory: 1GB }
-    - { role: business, count: 1, nodes: 2, cores: 2, memory: 1GB }
+    - { role: validator, count: 1, nodes: 1, cores: 2, memory: 1GB }
+    - { role: business, count: 1, nodes: 1, cores: 2, memory: 1GB }
     - { role: slim, count: 1, nodes: 3, cores: 2, memory: 1GB }
-network: { nic: 25Gbps, default: { latency: 10us }, local: { latency: 10us, bandwidth: 25Gbps } }
-consensus: { electionTimeout: 2s, heartbeat: 100ms, dissemination: parallel }
-batching: { maxDelay: 25ms, maxTransactions: 200 }
-storage: { state: disk, cache: 8MB, writeBuffer: 64MB }
+network: { nic: 28.8Mbps, default: { latency: 10us }, local: { latency: 10us, bandwidth: 25Gbps } }
+consensus: { electionTimeout: 2s, heartbeat: 200ms, dissemination: leader }
+batching: { maxDelay: 37ms, maxTransactions: 200 }
+storage: { state: memory, cache: 8MB, writeBuffer: 16MB }
 crypto: { scheme: none }
-costs: { base: costs.yaml, diskReadIops: 743/s }
+costs: costs.yaml
 runtime: { start: cold }
 workload:
-  client: { protocol: grpc-batch }
-  transactionSize: 250B
-  accounts: { count: 500000 }
-  stages: [ { rate: 1107/s, for: rest } ]
+  client: { protocol: driver }
+  transactionSize: 128B
+  accounts: { count: 30000 }
+  stages: [ { rate: 56080/s, for: rest } ]
 live: { emulateHardware: true }
 mempool: { maxTransactions: 1K }

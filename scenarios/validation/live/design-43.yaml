@@ -7,20 +7,19 @@ drain: 0s
 deployment:
   hosts: []
   containers:
-    - { role: validator, count: 1, nodes: 3, cores: 2, memory: 1GB }
-    - { role: business, count: 1, nodes: 1, cores: 2, memory: 1GB }
-    - { role: slim, count: 1, nodes: 1, cores: 2, memory: 1GB }
+    - { role: validator, count: 1, nodes: 7, cores: 2, memory: 1GB }
+    - { role: business, count: 1, nodes: 2, cores: 2, memory: 1GB }
 network: { nic: 25Gbps, default: { latency: 10us }, local: { latency: 10us, bandwidth: 25Gbps } }
-consensus: { electionTimeout: 2s, heartbeat: 200ms, dissemination: parallel }
-batching: { maxDelay: 39ms, maxTransactions: 200 }
-storage: { state: memory, cache: 32MB, writeBuffer: 8MB }
+consensus: { electionTimeout: 2s, heartbeat: 100ms, dissemination: parallel }
+batching: { maxDelay: 71ms, maxTransactions: 200 }
+storage: { state: memory, cache: 8MB, writeBuffer: 64MB }
 crypto: { scheme: none }
-costs: { base: costs.yaml, diskBandwidth: 4.65MB/s }
+costs: { base: costs.yaml, diskBandwidth: 4.39MB/s }
 runtime: { start: cold }
 workload:
-  client: { protocol: driver }
+  client: { protocol: grpc-batch }
   transactionSize: 600B
   accounts: { count: 30000 }
-  stages: [ { rate: 3032/s, for: rest } ]
+  stages: [ { rate: 846/s, for: rest } ]
 live: { emulateHardware: true }
 mempool: { maxTransactions: 1K }

@@ -5,20 +5,20 @@ warmup: 16s
 duration: 10s
 drain: 3s
 deployment:
-  hosts: [{ id: here, cores: 2, memory: 25273MB }]
+  hosts: [{ id: here, cores: 2, memory: 25272MB }]
   containers:
-    - { role: validator, count: 4, nodes: 1, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
+    - { role: validator, count: 3, nodes: 1, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
     - { role: business, count: 1, nodes: 2, cores: 0.7, memory: 1GB, host: here, cpuLimit: quota }
-    - { role: slim, count: 1, nodes: 3, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
+    - { role: slim, count: 1, nodes: 1, cores: 2, memory: 1GB, host: here, cpuLimit: quota }
 network: { nic: 25Gbps, default: { latency: 10us }, local: { latency: 10us, bandwidth: 25Gbps } }
-consensus: { electionTimeout: 2s, heartbeat: 50ms, dissemination: parallel }
+consensus: { electionTimeout: 2s, heartbeat: 100ms, dissemination: leader }
 batching: { maxDelay: 7ms }
-storage: { state: disk, cache: 8MB, writeBuffer: 16MB }
+storage: { state: disk, cache: 32MB, writeBuffer: 16MB }
 crypto: { scheme: ed25519 }
 costs: costs.yaml
 runtime: { start: cold }
 workload:
   client: { protocol: grpc-batch, host: here }
-  transactionSize: 1500B
+  transactionSize: 250B
   accounts: { count: 100000 }
-  stages: [ { rate: 0/s, for: 4s }, { rate: 124/s, for: rest } ]
+  stages: [ { rate: 0/s, for: 4s }, { rate: 1841/s, for: rest } ]

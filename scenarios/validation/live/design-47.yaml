@@ -7,19 +7,20 @@ drain: 0s
 deployment:
   hosts: []
   containers:
-    - { role: validator, count: 1, nodes: 1, cores: 2, memory: 1GB }
+    - { role: validator, count: 1, nodes: 5, cores: 2, memory: 1GB }
     - { role: business, count: 1, nodes: 1, cores: 2, memory: 1GB }
-network: { nic: 12Mbps, default: { latency: 10us }, local: { latency: 10us, bandwidth: 25Gbps } }
+    - { role: slim, count: 1, nodes: 1, cores: 2, memory: 1GB }
+network: { nic: 25Gbps, default: { latency: 10us }, local: { latency: 10us, bandwidth: 25Gbps } }
 consensus: { electionTimeout: 2s, heartbeat: 50ms, dissemination: leader }
-batching: { maxDelay: 29ms, maxTransactions: 200 }
-storage: { state: memory, cache: 8MB, writeBuffer: 16MB }
+batching: { maxDelay: 25ms, maxTransactions: 200 }
+storage: { state: disk, cache: 32MB, writeBuffer: 8MB }
 crypto: { scheme: none }
-costs: costs.yaml
+costs: { base: costs.yaml, diskReadIops: 1624/s }
 runtime: { start: cold }
 workload:
   client: { protocol: driver }
   transactionSize: 128B
-  accounts: { count: 30000 }
-  stages: [ { rate: 23360/s, for: rest } ]
+  accounts: { count: 500000 }
+  stages: [ { rate: 339/s, for: rest } ]
 live: { emulateHardware: true }
 mempool: { maxTransactions: 1K }

@@ -21,21 +21,28 @@ public sealed class ReferenceTableTests
         Assert.Equal(Read("reference-0.4.0").Costs, Reference.Costs);
 
     [Fact]
-    public void The_measured_table_is_the_calibration_that_was_validated_except_for_what_it_marks_as_converted()
+    public void The_measured_table_is_the_calibration_that_was_validated()
     {
-        string validatedFile = Path.Combine(RepositoryFolder.Root, "scenarios", "validation", "live", "costs.yaml");
-        (CostTableContent validated, CostTableContent earlier) = (Read(validatedFile), Read($"{ReferenceTables.Measured}-0.5.0"));
-        IEnumerable<string> changed = Catalog.BuiltIn.Find("costs", ReferenceTables.Measured)!.Split('\n')
-            .Except(File.ReadLines(validatedFile))
-            .Where(line => line is not ("" or ['#', ..]) && !line.StartsWith("version:", StringComparison.Ordinal));
+        CostTableContent validated = Read(Path.Combine(RepositoryFolder.Root, "scenarios", "validation", "live", "costs.yaml"));
+        CostTableContent measured = Read(ReferenceTables.Measured);
 
-        Assert.Equal(validated.Costs, earlier.Costs);
-        Assert.Equal(validated.MachineSpeed, Read(ReferenceTables.Measured).MachineSpeed);
+        Assert.Equal(validated.Costs, measured.Costs);
+        Assert.Equal(validated.MachineSpeed, measured.MachineSpeed);
+        Assert.Contains(measured.Version!, ReferenceTables.ReleasesWithSameCosts, StringComparer.Ordinal);
+    }
+
+    [Fact]
+    public void The_table_of_the_Skylake_marks_every_cost_that_differs_from_its_measurement_as_converted()
+    {
+        string[] LinesOf(string table) => Catalog.BuiltIn.Find("costs", table)!.Split('\n');
+        IEnumerable<string> changed = LinesOf("skylake-2ghz").Except(LinesOf("skylake-2ghz-0.5.0"))
+            .Where(line => line is not ['#', ..] && line.Split(':')[0] is not ("name" or "version"));
+
         Assert.All(changed, line => Assert.Contains("converted: ", line, StringComparison.Ordinal));
-        Assert.Contains(Read(ReferenceTables.Measured).Version!, ReferenceTables.ReleasesWithSameCosts, StringComparer.Ordinal);
     }
 
     [Theory]
+    [InlineData("epyc-milan", true)]
     [InlineData("skylake-2ghz", true)]
     [InlineData("skylake-2ghz-ssd", true)]
     [InlineData("unknown-disk", false)]

@@ -149,12 +149,13 @@ public sealed class LiveLedgerTests : IDisposable
     }
 
     [Fact]
-    public void A_design_that_the_driver_cannot_overload_gets_an_ordinary_load()
+    public void A_design_that_the_driver_cannot_overload_gets_a_small_quota_and_then_an_ordinary_load()
     {
         _worlds.ProjectedTpsMax = 1e6;
 
         _ledger.Add(Overloaded with { IsSigned = false }, repeats: false);
 
+        Assert.Contains("cores: 0.25", File.ReadAllText(_files["ledger/design-04.yaml"]), StringComparison.Ordinal);
         Assert.Equal("measure 35000", _worlds.Calls[^1]);
         Assert.Contains(_folder.Rows(), r => r.Row.Metric == LedgerMetric.P50.Path);
     }

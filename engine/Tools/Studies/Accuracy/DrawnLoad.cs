@@ -17,6 +17,9 @@ internal sealed class DrawnLoad(LedgerMachine machine, Func<DrawnDesign, long, s
     /// <summary>A design gets an overload only if the driver can offer this multiple of its projected highest rate.</summary>
     private const double OverloadMin = 1.25;
 
+    /// <summary>The quota of business nodes that is meant to let the driver overload any design.</summary>
+    private const double QuotaCores = 0.25;
+
     /// <summary>The first simulation for the highest rate: long enough for an election, and with compiled code as in the window.</summary>
     private static readonly string[] Short = ["warmup=6s", "duration=2s", "drain=1s", "runtime.start=warm"];
 
@@ -29,8 +32,7 @@ internal sealed class DrawnLoad(LedgerMachine machine, Func<DrawnDesign, long, s
     /// <summary>A run that carries what it is offered shows no limit.</summary>
     public static bool IsCarried(RunResult result) => result.Throughput.CommittedTps >= LoadShares.Carried * result.Throughput.OfferedTps;
 
-    /// <summary>The design and its rate. If the driver cannot overload it, it gets signatures, and if that does not help, the highest
-    /// ordinary load.</summary>
+    /// <summary>The design and its rate. If the driver cannot overload it, it is made slower.</summary>
     public (DrawnDesign Design, long Tps) Of(DrawnDesign design)
     {
         long most = machine.DriverTpsMax(design);
@@ -38,9 +40,19 @@ internal sealed class DrawnLoad(LedgerMachine machine, Func<DrawnDesign, long, s
             return (design, AtUse(design, use, most));
         double highest = Highest(design, most);
         if (design.IsOverloaded && highest * OverloadMin > most)
-            return Of(design.IsSigned ? design with { LoadShare = DesignDraw.ShareMax } : design with { IsSigned = true });
+            return Of(Slower(design));
         return (design, Math.Clamp((long)(highest * design.LoadShare), TpsMin, most));
     }
+
+    /// <summary>Signatures come first. A core checks them faster than the driver can sign, so a small quota follows. If nothing helps,
+    /// the design gets the highest ordinary load.</summary>
+    private static DrawnDesign Slower(DrawnDesign design) => design switch
+    {
+        { IsSigned: false } => design with { IsSigned = true },
+        { Limit: DrawnLimit.Machine or DrawnLimit.Thread } => design with { Limit = DrawnLimit.Quota, Budget = QuotaCores },
+        { Limit: DrawnLimit.Quota, Budget: > QuotaCores } => design with { Budget = design.Budget / 2 },
+        _ => design with { LoadShare = DesignDraw.ShareMax },
+    };
 
     /// <summary>Making and rejecting far too much takes CPU time from the nodes. So a rate far below the offered one is only a start, and
     /// is doubled until it is an overload.</summary>
