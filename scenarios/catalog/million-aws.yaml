@@ -59,7 +59,6 @@ consensus:
   heartbeatJitter: 5ms
   maxAppendEntries: 1000
   appendDelay: 10ms
-  dissemination: leader
 batching: { maxTransactions: 100K, maxDelay: 30ms }
 workload:
   stages:
@@ -76,5 +75,4 @@ thresholds:
   - lost == 0
   - committedTps >= 989612
   - finality.p95 < 200ms
-mempool: { maxBytes: 91MB }
-observers: { maxDelay: 100ms }
+mempool: { maxBytes: 88MB }

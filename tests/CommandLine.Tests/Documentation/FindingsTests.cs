@@ -1,3 +1,4 @@
+using System.Net;
 using Aurigraph.CommandLine.Tests.Running;
 using Aurigraph.Runs.Tests;
 
@@ -7,7 +8,7 @@ namespace Aurigraph.CommandLine.Tests.Documentation;
 [Collection(nameof(ReferencePage))]
 public sealed class FindingsTests
 {
-    private const string Hardware = "**For the planned load:** ";
+    private const string Planned = "**For the planned load:** ";
 
     private static readonly string[] ReadmeColumns = ["Scenario", "Nodes", "Cores", "Planned TPS", "TPS as written", "TPS at best"];
 
@@ -20,12 +21,12 @@ public sealed class FindingsTests
         string study = Environment.GetEnvironmentVariable("AURIGRAPH_FINDINGS") ?? folder["study"];
         (await folder.RunAsync("capacity", "baseline", "option-a", "option-b", "option-c", "--no-history", "--out", study)).Exits(3);
         string[] report = await File.ReadAllLinesAsync(Path.Combine(study, "report.md"));
-        string further = Sentence(report, Hardware).Replace(" [See the plan.](plan.html)", "", StringComparison.Ordinal);
-        string price = further[further.IndexOf("On other hardware", StringComparison.Ordinal)..];
+        string planned = Sentence(report, Planned).Split(" The study also looked")[0];
+        string price = Heading(await File.ReadAllTextAsync(Path.Combine(study, "plan.html")));
 
         var readme = new ReferencePage("README.md");
         readme.HasPart("options", ReadmeOptions(Table(report, "# ")));
-        readme.HasPart("price", [price]);
+        readme.HasPart("planned", [planned]);
 
         var page = new ReferencePage("docs/options.md");
         page.HasPart("verdict", [$"**{Sentence(report, "# ")}**"]);
@@ -51,6 +52,9 @@ public sealed class FindingsTests
         "description:" => "description: The design for 1.0M transactions a second that the capacity report of the four options recommends",
         _ => line,
     };
+
+    private static string Heading(string page) =>
+        WebUtility.HtmlDecode(page.Split("<h1 class=\"verdict\">")[1].Split("</h1>")[0]);
 
     private static string Sentence(string[] report, string start) =>
         report.First(line => line.StartsWith(start, StringComparison.Ordinal))[start.Length..];

@@ -47,10 +47,11 @@ public sealed class RecentBodiesTests : IDisposable
     [Fact]
     public void A_subscriber_that_lags_by_more_than_the_memory_still_finds_its_next_bodies_there()
     {
-        for (int index = 1; index <= 12; index++)
+        Commit(1, 6);
+        for (int index = 7; index <= 8; index++)
         {
+            _node.RunLed(600);
             Commit(index, index);
-            _node.RunLed(150);
         }
 
         _node.Receive(Given.S1, new StreamCredit(new LogIndex(2)));
