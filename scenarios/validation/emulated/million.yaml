@@ -6,7 +6,7 @@
 schema: aurigraph.sim/1
 name: million-on-slow-cores
 description: The design for 1.0M signed transactions a second on Option B's hardware, 2.25 times as fast except for its cores
-seed: 2  # elects validator-1, which also leads first in a live run; a hand-over would leave it without subscribers for seconds
+seed: 2
 warmup: 300ms
 duration: 2900ms
 drain: 200ms

@@ -25,17 +25,17 @@ public sealed class FastStreamTests : IDisposable
     }
 
     [Theory]
-    [InlineData(500, true)]
-    [InlineData(1_300, false)]
-    public void A_node_goes_back_to_a_publisher_that_answers_within_the_usual_time_out(int delayMs, bool goesBack)
+    [InlineData(1, true)]
+    [InlineData(0, false)]
+    public void A_node_goes_back_to_a_publisher_that_was_only_slow_but_not_to_one_that_is_behind(long applied, bool goesBack)
     {
         FeedAndFallSilent(bytes: 30_000);
         Answer(Given.V3, applied: 5);
         _node.Run(160);
         Answer(Given.V3, applied: 1);
-        _node.Run(delayMs);
+        _node.Run(500);
 
-        Answer(Given.V2, applied: 1);
+        Answer(Given.V2, applied);
 
         Assert.Equal(goesBack ? Given.V2 : Given.V3, Subscribed().Last());
     }

@@ -13,11 +13,26 @@ public sealed class PullTrackerTests
     private readonly PullTracker _pulls = new(new ByteCount(2_000), countMax: 100, slowdown: 1);
 
     [Fact]
-    public void Other_voters_are_asked_only_for_what_exceeds_the_limit_of_the_leader()
+    public void At_first_other_voters_are_asked_only_for_what_exceeds_the_limit_of_the_leader()
     {
         NodeId?[] asked = [.. Enumerable.Range(1, 5).Select(sequence => Ask(sequence))];
 
         Assert.Equal([Given.V1, Given.V1, Other, Other, null], asked);
+    }
+
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public void After_a_second_without_a_break_the_voter_with_the_fewest_requests_is_asked(bool hasBreak)
+    {
+        Ask(1);
+        if (hasBreak)
+        {
+            _pulls.Complete(Batch(1).Id, VirtualTime.Zero);
+            Ask(2, atSecond: 1);
+        }
+
+        Assert.Equal(hasBreak ? Given.V1 : Other, Ask(3, atSecond: 1));
     }
 
     [Fact]

@@ -1,6 +1,5 @@
 using Aurigraph.Measurement;
 using Aurigraph.Scenarios;
-using Aurigraph.Units;
 using Aurigraph.Worlds;
 
 namespace Aurigraph.Simulation.Tests.World;
@@ -10,13 +9,14 @@ namespace Aurigraph.Simulation.Tests.World;
 [Trait("Suite", "promises")]
 public sealed class MillionTests
 {
-    [Fact]
-    public void A_restarted_leader_catches_up_at_the_full_load_although_no_single_disk_can_supply_it()
+    [Theory]
+    [InlineData("leader")]
+    [InlineData("follower")]
+    public void A_restarted_validator_catches_up_at_the_full_load_although_no_single_disk_can_supply_it(string restarted)
     {
-        RunResult result = Run("duration=35s", "drain=0s", "faults=[{at: 4s, crash: leader, restartAfter: 1s}]");
+        RunResult result = Run("duration=35s", "drain=0s", $"faults=[{{at: 4s, crash: {restarted}, restartAfter: 1s}}]");
 
-        NodeFigures[] validators = [.. result.Nodes.Where(node => node.Id.Role == NodeRole.Validator)];
-        Assert.InRange(validators.Max(node => node.AppliedIndex) - validators.Min(node => node.AppliedIndex), 0, 100);
+        Assert.InRange(result.Nodes.Max(node => node.AppliedIndex) - result.Nodes.Min(node => node.AppliedIndex), 0, 100);
         Assert.InRange(result.Throughput.CommittedTps, 985_000, 1_010_000);
         Assert.InRange(result.Finality.P95!.Value, 0, 200);
     }

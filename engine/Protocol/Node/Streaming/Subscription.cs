@@ -40,7 +40,7 @@ internal sealed class Subscription(NodeSettings settings, IClock clock, NodeLink
     // The validator that this node left for its silence, until any publisher is heard.
     private NodeId _silent;
 
-    // The publisher of a fast stream that this node took for dead, and until when the node returns to it if it answers after all.
+    // The publisher of a fast stream that this node took for dead, and until when the node returns to it without a probation.
     private (NodeId Publisher, VirtualTime Until) _presumedDead;
 
     // The publisher that this node left although it worked, if it would rather go back than take a snapshot.
@@ -105,7 +105,7 @@ internal sealed class Subscription(NodeSettings settings, IClock clock, NodeLink
     /// <param name="hasContent">Whether it has entries or state. It may then have waited on its way, so it answers no question.</param>
     public bool Hear(NodeId from, LogIndex reported, bool hasContent)
     {
-        bool wasOnlySlow = from == _presumedDead.Publisher && clock.Now < _presumedDead.Until;
+        bool wasOnlySlow = from == _presumedDead.Publisher && clock.Now < _presumedDead.Until && reported >= Received;
         if ((from == _silent || wasOnlySlow) && from != Publisher)
             ReturnTo(from);
         if (from == Publisher)
@@ -197,7 +197,7 @@ internal sealed class Subscription(NodeSettings settings, IClock clock, NodeLink
     /// validator has in memory, and a disk that is busy with the log may never make up for that.</summary>
     /// <remarks>After half an election timeout of silence, the node asks the publisher and the other validators for their indices. It
     /// leaves after the other half if only the others have answered. So neither a publisher whose disk stalls nor a pause of this node is
-    /// taken for a death. If the publisher is heard within the usual time-out, the node goes back. Otherwise a stall of several validators
+    /// taken for a death. The node goes back if the publisher soon reports all that the node has. Otherwise a stall of several validators
     /// would leave all their subscribers with the one that recovered first.</remarks>
     /// <param name="reachesPublisher">Whether a question can be sent to the publisher.</param>
     /// <returns>When to call this again; null once the publisher has answered or was left.</returns>
@@ -211,7 +211,7 @@ internal sealed class Subscription(NodeSettings settings, IClock clock, NodeLink
             return patience / 2;
         if (doubtedAt is not null && _choice.LeaveDead(Publisher, Received, clock.Now) is { } change)
         {
-            (NodeId, VirtualTime) left = (Publisher, _heardAt + QuietMax);
+            (NodeId, VirtualTime) left = (Publisher, clock.Now + _standstill);
             Change(change);
             _presumedDead = left;
             return null;

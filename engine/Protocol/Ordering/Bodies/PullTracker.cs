@@ -5,8 +5,9 @@ namespace Aurigraph.Ordering.Bodies;
 
 /// <summary>Tracks requested bodies that have not arrived. Limits the requests, and decides whom to ask and when to ask again.
 /// Pure.</summary>
-/// <remarks>The leader is asked first. A node that lags by more than the limit also asks the other voters, because the leader's disk
-/// cannot read the whole load while it writes it.</remarks>
+/// <remarks>The leader is asked first. A node that lags by more than the limit, or for long, also asks the other voters. The leader's
+/// disk cannot read the whole load while it writes it, and a single connection between continents may carry little more than the
+/// load.</remarks>
 /// <param name="limit">The most bytes that are requested from one validator at a time.</param>
 /// <param name="countMax">The most bodies that are requested at a time.</param>
 /// <param name="slowdown">The factor of a scale model.</param>
@@ -18,8 +19,12 @@ internal sealed class PullTracker(ByteCount limit, int countMax, double slowdown
     /// because the validator may only have been late.</summary>
     private readonly Duration _pause = Duration.FromSeconds(3) * slowdown;
 
+    /// <summary>If requests are outstanding for so long without a break, the leader alone is too slow.</summary>
+    private readonly Duration _leaderAloneMax = Duration.FromSeconds(1) * slowdown;
+
     private readonly Dictionary<BatchId, PendingPull> _pending = [];
     private readonly NodeMap<(long Bytes, VirtualTime AnsweredAt, VirtualTime PausedUntil)> _sources = new();
+    private VirtualTime _outstandingSince;
 
     /// <summary>Bytes requested and not yet received.</summary>
     [field: KeptAtRest(0)]
@@ -41,9 +46,11 @@ internal sealed class PullTracker(ByteCount limit, int countMax, double slowdown
         if (_pending.Count >= countMax)
             return null;
         bool HasRoom(NodeId source) => _sources[source].Bytes + reference.Bytes <= limit.Bytes;
-        if (Bytes == 0 || HasRoom(leader))
+        if (Bytes == 0 || (HasRoom(leader) && now - _outstandingSince < _leaderAloneMax))
             return leader;
-        return others.Where(other => HasRoom(other) && now >= _sources[other].PausedUntil).Cast<NodeId?>().FirstOrDefault();
+        // The fastest source has the fewest bytes outstanding, so it gets the most requests.
+        return others.Where(other => now >= _sources[other].PausedUntil).Prepend(leader).Where(HasRoom)
+            .OrderBy(source => _sources[source].Bytes).Cast<NodeId?>().FirstOrDefault();
     }
 
     /// <summary>Whether a requested body may still arrive. The wait starts anew whenever the same validator answers.</summary>
@@ -58,6 +65,8 @@ internal sealed class PullTracker(ByteCount limit, int countMax, double slowdown
     /// <summary>Records a request. It replaces an earlier one for the same body, which has got no answer.</summary>
     public void Request(BatchReference reference, NodeId source, VirtualTime now)
     {
+        if (IsEmpty)
+            _outstandingSince = now;
         if (_pending.TryGetValue(reference.Id, out PendingPull before))
             _sources.At(before.Source).PausedUntil = now + _pause;
         Forget(reference.Id);
