@@ -39,6 +39,7 @@ public sealed class CampaignTests
     [InlineData("throttled-calm-run")] // Half a core delays a batch beyond its timeout.
     [InlineData("empty-segments-after-last-entry")]
     [InlineData("node-lags-beyond-the-trail")] // Until it is confirmed, it keeps the network at an old version.
+    [InlineData("snapshot-ends-before-the-trail")] // The validator must still listen to its peers.
     [InlineData("first-batch-on-a-shared-disk")] // It takes longer than an election timeout.
     [InlineData("burst-beyond-the-retained-entries")] // A business node rightly gets a snapshot.
     [Trait("Category", "slow")]

@@ -102,6 +102,9 @@ internal sealed class HistoryRules(NodeId self, int validators, LedgerTrail trai
         (int agreeing, int differing) = (0, 0);
         foreach ((NodeId node, Peer peer) in _peers)
         {
+            // A snapshot may end before the history that it has replaced. A comparison beyond it would wait for entries that wait for it.
+            if (_start == LogIndex.Zero && trail.Head.Index > LogIndex.Zero)
+                peer.Needed = LogIndex.Min(peer.Needed, trail.Head.Index);
             CompareWithNotice(peer);
             if (node.Role == NodeRole.Validator && Confirms(peer))
                 agreeing++;
@@ -261,6 +264,8 @@ internal sealed class HistoryRules(NodeId self, int validators, LedgerTrail trai
     /// <param name="Needed">This node's head when they met. The peer may have another history up to there.</param>
     private sealed record Peer(long Incarnation, bool Compares, LogIndex Needed)
     {
+        public LogIndex Needed { get; set; } = Needed;
+
         public bool IsReachable { get; set; }
 
         public long Ledger { get; set; }
