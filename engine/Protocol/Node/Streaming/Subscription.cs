@@ -55,6 +55,10 @@ internal sealed class Subscription(NodeSettings settings, IClock clock, NodeLink
     // The index that the parent must have for this node to return; null unless the parent was asked.
     private LogIndex? _returnsAt;
 
+    // How far the parent had come when it last refused. Before this node is there too, the parent would only refuse again, and each such
+    // return would excuse a validator that lags.
+    private LogIndex _refusedAt;
+
     /// <summary>The node that sends the stream; none if the next check must subscribe.</summary>
     public NodeId Publisher { get; private set; }
 
@@ -153,6 +157,8 @@ internal sealed class Subscription(NodeSettings settings, IClock clock, NodeLink
     {
         if (from != settings.Parent)
             OnLeader(refused.Term, refused.Leader);
+        else if (from == Publisher)
+            _refusedAt = Reported;
         if (from == Publisher)
             MoveOn();
     }
@@ -249,7 +255,7 @@ internal sealed class Subscription(NodeSettings settings, IClock clock, NodeLink
     /// <summary>Asks for the parent's index once this node has caught up. The validator keeps sending until the parent answers.</summary>
     private void AskParent()
     {
-        _returnsAt = Received >= _reportedBefore ? _reportedBefore : null;
+        _returnsAt = Received >= _reportedBefore && Received >= _refusedAt ? _reportedBefore : null;
         _reportedBefore = Reported;
         if (_returnsAt is not null)
             Request(settings.Parent, StreamContent.None);
