@@ -40,6 +40,8 @@ public sealed class CampaignTests
     [InlineData("empty-segments-after-last-entry")]
     [InlineData("node-lags-beyond-the-trail")] // Until it is confirmed, it keeps the network at an old version.
     [InlineData("snapshot-ends-before-the-trail")] // The validator must still listen to its peers.
+    [InlineData("parent-ahead-of-a-slow-validator")] // Returning to a parent that refuses must not hide the validator's lag.
+    [InlineData("archive-written-again-after-crashes")] // Writes that a crash has lost take no room.
     [InlineData("first-batch-on-a-shared-disk")] // It takes longer than an election timeout.
     [InlineData("burst-beyond-the-retained-entries")] // A business node rightly gets a snapshot.
     [Trait("Category", "slow")]

@@ -92,7 +92,11 @@ internal sealed class ModelledStores : INodeStores
     }
 
     /// <inheritdoc/>
-    public void Close(DiskAfterCrash disk) => _log.Close(disk == DiskAfterCrash.Torn ? _generator.Derive("torn write", _starts) : null);
+    public void Close(DiskAfterCrash disk)
+    {
+        _log.Close(disk == DiskAfterCrash.Torn ? _generator.Derive("torn write", _starts) : null);
+        _archive.Close();
+    }
 
     /// <inheritdoc/>
     public void Wipe()

@@ -12,6 +12,8 @@ namespace Aurigraph.Simulation.Storage;
 internal sealed class VirtualArchive(VirtualDisk disk, int node, WriterThread? writer) : IArchive
 {
     private readonly Pool<TellEvent> _tells = disk.Kernel.PoolOf<TellEvent>();
+    private long _unfinishedBytes;
+    private int _crashes;
 
     /// <summary>Bytes archived so far, including writes in progress.</summary>
     public long Bytes { get; private set; }
@@ -20,10 +22,25 @@ internal sealed class VirtualArchive(VirtualDisk disk, int node, WriterThread? w
     public void Store(IReadOnlyList<LogEntry> entries, long bytes, IActorRef replyTo, object completion)
     {
         Bytes += bytes;
-        var stored = TellEvent.From(_tells, replyTo, completion);
+        _unfinishedBytes += bytes;
+        var stored = new Stored(this, bytes, TellEvent.From(_tells, replyTo, completion));
         if (writer is null)
             disk.WriteBehind(WorkKind.Archive, node, bytes, stored);
         else
             writer.Write(bytes, stored);
+    }
+
+    /// <summary>The node has crashed. Writes that have not reached the disk take no room.</summary>
+    public void Close() => (Bytes, _unfinishedBytes, _crashes) = (Bytes - _unfinishedBytes, 0, _crashes + 1);
+
+    private sealed class Stored(VirtualArchive archive, long bytes, TellEvent reply) : IKernelEvent
+    {
+        private readonly int _crashesBefore = archive._crashes;
+
+        public void Fire(long argument)
+        {
+            archive._unfinishedBytes -= archive._crashes == _crashesBefore ? bytes : 0;
+            reply.Fire(argument);
+        }
     }
 }
