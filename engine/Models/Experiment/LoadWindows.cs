@@ -8,6 +8,7 @@ public static class LoadWindows
 {
     private const long BodyWindowMin = 64_000;
     private const long StreamWindowMin = 256_000;
+    private const long SnapshotWindowMin = 1_024_000;
     private const long AppendWindowMin = 4_000_000;
 
     /// <summary>Bytes of bodies that an origin may have in flight: as the scenario says, or half of the memory left in the tightest
@@ -64,6 +65,13 @@ public static class LoadWindows
     /// all followers that a majority can do without take at most a quarter of the memory that the leader has left.</summary>
     public static ByteCount OfAppends(ExperimentDefinition experiment, Container validators, int members) => new(Math.Min(
         experiment.Network.Window.Bytes, Math.Max(AppendWindowMin, SparePerNode(validators) / 4 / Math.Max(1, (members - 1) / 2))));
+
+    /// <summary>Bytes of a snapshot that may be on their way to a node, or wait there for its disk: an eighth of the memory that it has
+    /// left. At most the connection window, at least about 1 MB.</summary>
+    /// <param name="experiment">The experiment.</param>
+    /// <param name="receiver">The container of the node.</param>
+    public static ByteCount OfSnapshot(ExperimentDefinition experiment, Container receiver) =>
+        Within(SparePerNode(receiver) / 8, SnapshotWindowMin, experiment);
 
     /// <summary>Entries that a validator may keep for a node that catches up after a snapshot: those that fit into an eighth of the memory
     /// that it has left.</summary>
