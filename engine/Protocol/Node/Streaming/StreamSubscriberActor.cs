@@ -259,9 +259,10 @@ internal sealed class StreamSubscriberActor : UntypedActor
     {
         if (from != _subscription.Publisher || _restoring)
             return;
-        if (chunk.Mark.Index <= _applied)
+        if (chunk.Mark.Index <= _subscription.Received)
         {
-            // The final progress message was lost.
+            // The final progress message was lost, or entries were faster than the snapshot. The ledger may hold later ones, which it
+            // would get a second time after restoring.
             _link.Send(from, new SnapshotProgress(chunk.Mark.Index, chunk.Mark.Term, chunk.Total), TrafficClass.Control);
             return;
         }
