@@ -42,6 +42,9 @@ public sealed class CampaignTests
     [InlineData("snapshot-ends-before-the-trail")] // The validator must still listen to its peers.
     [InlineData("parent-ahead-of-a-slow-validator")] // Returning to a parent that refuses must not hide the validator's lag.
     [InlineData("archive-written-again-after-crashes")] // Writes that a crash has lost take no room.
+    [InlineData("snapshot-behind-received-entries")] // The node must not apply those entries twice.
+    [InlineData("joiner-with-a-damaged-log")] // The operator must not wait for it to join.
+    [InlineData("damage-found-by-a-peers-request")]
     [InlineData("first-batch-on-a-shared-disk")] // It takes longer than an election timeout.
     [InlineData("burst-beyond-the-retained-entries")] // A business node rightly gets a snapshot.
     [Trait("Category", "slow")]

@@ -26,6 +26,9 @@ public sealed class MemberPlan(IEnumerable<NodeId> voters, IEnumerable<NodeId> j
     /// <summary>Whether a requested change has not taken effect yet.</summary>
     public bool IsOpen => _open.Count > 0;
 
+    /// <summary>Whether a validator has yet to leave.</summary>
+    public bool AwaitsLeaver => _open.Exists(change => !change.Joins);
+
     /// <summary>All changes, from the request until they took effect. The end of an unfinished change is
     /// <see cref="double.MaxValue"/>.</summary>
     public IEnumerable<FaultSpan> Spans =>

@@ -114,7 +114,7 @@ internal sealed class CrashTrial(StoresOnFiles stores, FullDetail world, SeededG
             return damage.CostsGeneration && _owed.Logs[0].Generation.Number == generation
                 ? $"{DamageIsDetected}: {Node} starts without its log, but keeps its disk generation" : null;
         }
-        catch (StorageException refusal) when (damage.Explains(refusal, stores.Folder.Text))
+        catch (Exception failure) when (RefusalIn(failure) is { } refusal && damage.Explains(refusal, stores.Folder.Text))
         {
             if (damage.Remedy is null)
                 return null;
@@ -123,6 +123,10 @@ internal sealed class CrashTrial(StoresOnFiles stores, FullDetail world, SeededG
             return StartAfter(damage);
         }
     }
+
+    /// <summary>Damage that an archive finds only when a peer asks for its entries comes as the cause of a failed read.</summary>
+    private static StorageException? RefusalIn(Exception failure) =>
+        failure as StorageException ?? (failure as IOException)?.InnerException as StorageException;
 
     private bool MayCutPower()
     {

@@ -48,9 +48,10 @@ internal sealed class FaultDriver
     /// <summary>The validator that a <c>slow</c> fault has hit, if that is the only fault so far; otherwise none.</summary>
     public NodeId Straggler { get; private set; }
 
-    /// <summary>Whether a validator has yet to join or leave, or runs without a vote because it has lost its disk.</summary>
+    /// <summary>Whether a validator has yet to leave, or runs without a vote because it joins or has lost its disk. One that is down
+    /// cannot join until the operator starts it.</summary>
     public bool AreMembersChanging =>
-        _members.IsOpen || _members.TargetVoters.Except(_world.Recorder.Members.Counted).Any(n => _world.Find(n).IsUp);
+        _members.AwaitsLeaver || _members.TargetVoters.Except(_world.Recorder.Members.Counted).Any(n => _world.Find(n).IsUp);
 
     /// <summary>Whether no fault is in force or still to come, apart from those that wait for a leader.</summary>
     public bool AreOver => _pendingSteps == 0;
