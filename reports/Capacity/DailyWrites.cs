@@ -29,6 +29,7 @@ internal sealed record DailyWrites(double Validator, double Business, double Arc
         double perCheckpoint = Math.Min(store.CheckpointTransactionsMax, tps * StoreModel.CheckpointInterval.Seconds);
         double state = store.DiskBytesWrittenPerTransaction * store.SharedWrites(perCheckpoint);
         double whole = store.Whole is { } checkpoint
+            && store.WritesWhole(Math.Min(store.CheckpointTransactionsMax, tps * checkpoint.Interval.Seconds))
             ? checkpoint.Bytes / Math.Min(checkpoint.Interval.Seconds, store.CheckpointTransactionsMax / tps) : 0;
         return (tps * (store.LogBytesPerTransaction + state)) + whole;
     }

@@ -55,6 +55,8 @@ internal sealed class LagCauses(Evidence run)
         long rate = run.Experiment.Consensus.SnapshotRate.Bytes;
         if (run.Result.Snapshots.FirstOrDefault(s => s.To == node) is not { } snapshot)
             return null;
+        if (snapshot.LackingBytes > 0)
+            return new StorageCauses(run).NoRoomFor(snapshot);
         double seconds = (double)snapshot.Bytes / rate;
         if (seconds * 1e3 < Math.Max(RateShareMin * snapshot.ElapsedMs, Explains * LagOf(node)))
             return null;

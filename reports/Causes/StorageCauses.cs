@@ -94,23 +94,21 @@ internal sealed class StorageCauses(Evidence run)
             : Evidence.Found(CauseKinds.DiskWrites, cause, "Use faster disks.", FasterDisks([.. run.Deployment.Containers], FasterDisk));
     }
 
+    /// <summary>A node has refused a snapshot for lack of disk space.</summary>
+    public Diagnosis NoRoomFor(SnapshotTransfer snapshot) => Evidence.Found(CauseKinds.Snapshot,
+        $"{snapshot.To} needs a snapshot of {NumberFormat.Bytes(snapshot.Bytes)}. It keeps its old state until the new one is complete, "
+            + $"and its disk lacks {NumberFormat.Bytes(snapshot.LackingBytes)} for both.",
+        "Use disks with room for two copies of the state.",
+        LargerDisks(DiskFootprint.Disks(run.Deployment).Where(d => d.Containers.Any(c => c.Nodes.Contains(snapshot.To))),
+            snapshot.LackingBytes));
+
     /// <summary>Why the first full disk filled, and how large the disks must be.</summary>
     public Diagnosis Full()
     {
         FullDisk first = run.Result.FullDisks[0];
         Container container = run.Deployment.ContainerOf(first.Node);
         DiskRoom[] disks = [.. DiskFootprint.Disks(run.Deployment).Where(disk => disk.Size is not null)];
-        Container[] peers =
-            run.Peers([.. disks.Where(d => run.Result.FullDisks.Any(f => f.Owner == d.Owner)).SelectMany(d => d.Containers)]);
-        string SizeFor(ByteCount now, IEnumerable<Container> users) => Changes.Size(Math.Max(2 * now.Bytes, users.Sum(Needed))).ToString();
-        string[] overrides =
-        [
-            .. run.Changes.OfContainers([.. peers.Where(c => c.DiskSize is not null)], "disk.size", c => SizeFor(c.DiskSize!.Value, [c])),
-            .. run.Changes.OfContainers([.. peers.Where(c => c.Volume?.Size is not null)], "volume.size",
-                c => SizeFor(c.Volume!.Size!.Value, [c])),
-            .. run.Changes.OfHosts([.. peers.Where(c => !c.HasOwnDisk)], "disk.size",
-                host => host.Disk?.Size is { } size ? SizeFor(size, run.Deployment.OnDiskOf(host.Id)) : null),
-        ];
+        string[] overrides = LargerDisks(disks.Where(d => run.Result.FullDisks.Any(f => f.Owner == d.Owner)), lacking: 0);
         IEnumerable<Container> sharing = disks.FirstOrDefault(d => d.Owner == first.Owner)?.Containers ?? [container];
         string larger = $"Use disks of {NumberFormat.DiskSize(Changes.Size(Math.Max(2 * first.Size, sharing.Sum(Needed))).Bytes)}";
         (string growth, string remedy) = sharing.MaxBy(Needed)! switch
@@ -174,5 +172,21 @@ internal sealed class StorageCauses(Evidence run)
         return sharing.Length + withVolumes.Length == containers.Length ? stated
             : [.. stated, .. Bandwidth(null) is { } faster ? [$"costs.diskBandwidth={faster}"] : Array.Empty<string>(),
                 $"costs.diskSyncLatency={Sync(null)}"];
+    }
+
+    /// <summary>The changes that enlarge some disks, and those of the same kind, by at least so many bytes.</summary>
+    private string[] LargerDisks(IEnumerable<DiskRoom> disks, long lacking)
+    {
+        Container[] peers = run.Peers([.. disks.SelectMany(d => d.Containers)]);
+        string SizeFor(ByteCount now, IEnumerable<Container> users) =>
+            Changes.Size(Math.Max(now.Bytes + Math.Max(now.Bytes, 2 * lacking), users.Sum(Needed))).ToString();
+        return
+        [
+            .. run.Changes.OfContainers([.. peers.Where(c => c.DiskSize is not null)], "disk.size", c => SizeFor(c.DiskSize!.Value, [c])),
+            .. run.Changes.OfContainers([.. peers.Where(c => c.Volume?.Size is not null)], "volume.size",
+                c => SizeFor(c.Volume!.Size!.Value, [c])),
+            .. run.Changes.OfHosts([.. peers.Where(c => !c.HasOwnDisk)], "disk.size",
+                host => host.Disk?.Size is { } size ? SizeFor(size, run.Deployment.OnDiskOf(host.Id)) : null),
+        ];
     }
 }

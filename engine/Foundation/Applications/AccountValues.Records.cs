@@ -1,3 +1,4 @@
+using System.Runtime.ExceptionServices;
 using System.Text;
 using Aurigraph.Applications.Records;
 
@@ -11,8 +12,19 @@ public sealed partial class AccountValues
     private readonly byte[]?[] _records = new byte[]?[2 * RecordLimits.KeysCeiling];
     private readonly bool[] _isChanged = new bool[RecordLimits.KeysCeiling];
     private RecordLimits _limits;
+    private int _kindBytesMax;
     private int _writtenKeys;
     private int _keyCount;
+
+    // Only one record that was not looked up is kept at a time, because a transaction may name more of them than fit into memory.
+    private (int Place, byte[]? Value) _readLast = (-1, null);
+    private ExceptionDispatchInfo? _readFailure;
+
+    /// <summary>Stands for a record that was not looked up, in <see cref="Records"/>.</summary>
+    internal static byte[] Unread { get; } = [0];
+
+    /// <summary>Reads such a record; null if there are none.</summary>
+    internal Func<string, byte[]?>? ReadNow { get; set; }
 
     /// <summary>The keys of the open transaction: first its writes, then its reads.</summary>
     internal ReadOnlySpan<string> Keys => _keys.AsSpan(0, _keyCount);
@@ -26,24 +38,29 @@ public sealed partial class AccountValues
 
     /// <summary>Whether a record exists.</summary>
     /// <exception cref="InvalidOperationException">The transaction does not name the key.</exception>
-    public bool Has(string key) => _records[PlaceOf(key, _keyCount)] is not null;
+    public bool Has(string key) => ValueAt(PlaceOf(key, _keyCount)) is not null;
 
     /// <summary>The value of a record; empty if the record does not exist.</summary>
     /// <exception cref="InvalidOperationException">The transaction does not name the key.</exception>
-    public ReadOnlySpan<byte> Get(string key) => _records[PlaceOf(key, _keyCount)];
+    public ReadOnlySpan<byte> Get(string key) => ValueAt(PlaceOf(key, _keyCount));
 
     /// <summary>The value of a record, read as UTF-8; null if the record does not exist.</summary>
     /// <exception cref="InvalidOperationException">The transaction does not name the key.</exception>
-    public string? GetText(string key) => _records[PlaceOf(key, _keyCount)] is { } value ? Encoding.UTF8.GetString(value) : null;
+    public string? GetText(string key) => ValueAt(PlaceOf(key, _keyCount)) is { } value ? Encoding.UTF8.GetString(value) : null;
 
     /// <summary>Creates a record, or replaces its value. The value is copied, and may be empty.</summary>
     /// <exception cref="InvalidOperationException">The transaction does not name the key among its writes, or the value exceeds
-    /// <see cref="IApplication.RecordBytesMax"/>.</exception>
+    /// <see cref="IApplication.RecordBytesMaxOf"/>.</exception>
     public void Put(string key, ReadOnlySpan<byte> value)
     {
         int place = PlaceOf(key, _writtenKeys);
         if (_limits.ProblemOf(key, value.Length) is { } problem)
             throw Fail(problem);
+        if (value.Length > _kindBytesMax)
+        {
+            throw Fail($"The value of {RecordKeys.Quoted(key)} has {value.Length} bytes, but {nameof(IApplication.RecordBytesMaxOf)} "
+                + $"allows this kind {_kindBytesMax}.");
+        }
         (_records[place], _isChanged[place]) = (value.ToArray(), true);
     }
 
@@ -64,11 +81,31 @@ public sealed partial class AccountValues
         if (_keyCount == 0 && transaction.KeyCount == 0)
             return;
         Records.Clear();
+        _readLast = (-1, null);
         (_writtenKeys, _keyCount) = (transaction.WriteKeys.Length, transaction.KeyCount);
         transaction.WriteKeys.CopyTo(_keys);
         transaction.ReadKeys.CopyTo(_keys.AsSpan(_writtenKeys));
         _isChanged.AsSpan(0, _writtenKeys).Clear();
     }
+
+    private byte[]? ValueAt(int place)
+    {
+        if (_records[place] != Unread)
+            return _records[place];
+        try
+        {
+            _readLast = _readLast.Place == place ? _readLast : (place, ReadNow!(_keys[place]));
+            return _readLast.Value;
+        }
+        catch (Exception failure)
+        {
+            _readFailure = ExceptionDispatchInfo.Capture(failure);
+            throw;
+        }
+    }
+
+    /// <summary>A disk fails on one node alone, so its failure must stop that node even if the application has caught it.</summary>
+    internal void ThrowIfReadFailed() => _readFailure?.Throw();
 
     private void RequireValidKeys(IApplication application, scoped in Transaction transaction)
     {
@@ -77,6 +114,7 @@ public sealed partial class AccountValues
         _limits = RecordLimits.Of(application);
         if (_limits.ProblemOf(transaction) is { } problem)
             throw Fail(problem);
+        _kindBytesMax = application.RecordBytesMaxOf(transaction.Kind);
     }
 
     private int PlaceOf(string key, int among) => Array.IndexOf(_keys, key, 0, among) is >= 0 and int place ? place

@@ -27,9 +27,14 @@ public interface IApplication
     /// <summary>The largest value of a record in bytes, at most 1,048,576. With 0, the application has no records.</summary>
     int RecordBytesMax => 0;
 
-    /// <summary>The most keys that a transaction names, from 1 to 128. Batches are cut so that their records fit into 8 MB even if every
-    /// transaction reaches both limits, so lower limits allow larger batches.</summary>
+    /// <summary>The most keys that a transaction names, from 1 to 128.</summary>
     int KeysMax => 4;
+
+    /// <summary>The largest value that a kind of transaction uses, from 0 to <see cref="RecordBytesMax"/> bytes. Batches are cut so that
+    /// the records that they name fit into 8 MB, so a lower limit for a frequent kind allows larger batches. A transaction that writes a
+    /// larger value is invalid. It can still read one, but more slowly.</summary>
+    /// <param name="kind">The position of the kind in <see cref="Kinds"/>.</param>
+    int RecordBytesMaxOf(int kind) => RecordBytesMax;
 
     /// <summary>Writes the state that a new ledger starts with. Each node runs it for itself, so it must always write the same. Only the
     /// version that executes the first log entry is asked.</summary>

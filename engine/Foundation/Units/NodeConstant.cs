@@ -111,4 +111,7 @@ public enum NodeConstant
 
     /// <summary>The bytes of the committed stream that may be on their way to a node, or wait in it.</summary>
     StreamWindowBytes,
+
+    /// <summary>The bytes of records that are looked up ahead of their batches. Further records are read when a call uses them.</summary>
+    LookupRecordBytes,
 }

@@ -149,9 +149,13 @@ public sealed record ExperimentDefinition
     /// <summary>The <see cref="Application"/> if the user has written it; otherwise null.</summary>
     public IApplication? OwnApplication() => Application is RecordStandIns ? null : Application;
 
-    /// <summary>The experiment with another limit on the transactions of a batch, as far as their records allow.</summary>
+    /// <summary>The experiment with another limit on the transactions of a batch, as far as their records allow on average.</summary>
     public ExperimentDefinition WithBatchesOf(int transactions) =>
-        this with { Batching = Batching with { MaxTransactions = Math.Min(transactions, RecordLimits().BatchCallsMax) } };
+        this with { Batching = Batching with { MaxTransactions = Math.Min(transactions, CallsPerBatch()) } };
+
+    /// <summary>How many transactions of the load fit into a batch with their records, on average; at least 1.</summary>
+    public int CallsPerBatch() => Workload.Mix is { } mix && RecordLimits().HasRecords
+        ? new NamedRecords(Application!, Schedule).CallsPerBatch(mix) : int.MaxValue;
 
     /// <summary>The limits of the records of the <see cref="Application"/>, over all its versions.</summary>
     public RecordLimits RecordLimits() => Applications.Records.RecordLimits.OfAllVersions(Application);

@@ -30,7 +30,8 @@ internal sealed class NodeActor : UntypedActor
         {
             link.Origin = Context.ActorOf(Actors.Of(() => new OriginActor(settings, ports, link)), "origin");
             IActorRef batching = Context.ActorOf(
-                Actors.Of(() => new BatchingActor(settings, ports, link.Origin) { Agreement = peers?.Agreement }), "batching");
+                Actors.Of(() => new BatchingActor(settings, ports, link.Origin) { Agreement = peers?.Agreement, Progress = link.Progress }),
+                "batching");
             link.Batching = batching;
             var room = new AdmissionRoom(settings.Self, settings.Origin, ports.Memory);
             var version = new VersionWait(needed => peers?.Agreement?.Uses(needed) ?? true, settings.Constants)

@@ -32,6 +32,9 @@ internal sealed class NodeLink(NodeSettings settings, INetworkPort network) : IN
     /// <summary>What the origin tells the subscriber about the bodies that it has sent.</summary>
     public Batches.OwnBodies OwnBodies { get; } = new();
 
+    /// <summary>What the ledger tells the actor that collects batches.</summary>
+    public Ledger.LedgerProgress Progress { get; } = new();
+
     /// <summary>Admits transactions; nobody if the node does not admit any.</summary>
     public IActorRef Admission { get; set; } = ActorRefs.Nobody;
 

@@ -80,6 +80,12 @@ public sealed record NodeSettings
     /// <summary>The limits of the records of the <see cref="Application"/>, over all its versions.</summary>
     public RecordLimits Records => RecordLimits.OfAllVersions(Application);
 
+    /// <summary>The most changed balances and numbers of nonces with which a whole checkpoint is amended; null if it never is.</summary>
+    public int? AmendedWordsMax { get; init; }
+
+    /// <summary>The bytes of a snapshot that may be on their way to a node, or wait there for its disk; null for about 1 MB.</summary>
+    public Func<NodeId, ByteCount>? SnapshotWindowOf { get; init; }
+
     /// <summary>The earlier versions and the skipped calls of the <see cref="Application"/>; empty without one.</summary>
     public ExecutionSchedule Schedule { get; init; } = ExecutionSchedule.Empty;
 
@@ -187,6 +193,10 @@ public sealed record NodeSettings
 
     /// <summary>The bytes in a part of a snapshot.</summary>
     internal long SnapshotPartBytes => Constants.Of(NodeConstant.SnapshotPartBytes, SnapshotPart.BytesMax);
+
+    /// <summary>The window of a snapshot for a node, in bytes. It shrinks with the parts if a simulation lowers their size.</summary>
+    internal long SnapshotWindowBytes(NodeId receiver) =>
+        Math.Max(SnapshotPart.WindowParts, (SnapshotWindowOf?.Invoke(receiver).Bytes ?? 0) / SnapshotPart.BytesMax) * SnapshotPartBytes;
 
     /// <summary>Returns the options of the consensus core.</summary>
     /// <param name="generator">The random number generator of the node and its incarnation.</param>

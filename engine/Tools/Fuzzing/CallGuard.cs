@@ -130,6 +130,8 @@ internal sealed class CallGuard : IDisposable
 
         public int KeysMax => code.KeysMax;
 
+        public int RecordBytesMaxOf(int kind) => code.RecordBytesMaxOf(kind);
+
         public void SetUp(InitialState state) => code.SetUp(state);
 
         public void Generate(TransactionDraft draft) => code.Generate(draft);

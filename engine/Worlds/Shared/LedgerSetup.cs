@@ -78,7 +78,21 @@ public static class LedgerSetup
             experiment.Live.Cluster, settings.Self, container, experiment.Storage, onDisk, experiment.Workload.Accounts.AtStart);
         StoredApplication? own = settings is { KeepsAccounts: true, Application: not null }
             ? new StoredApplication(settings.Accounts!, settings.Records.HasRecords, experiment.Genesis()) : null;
-        return stored with { State = stored.State with { WholeAccounts = whole, Application = own }, Ledger = FolderOf(experiment) };
+        StateStoreSettings state = Scaled(stored.State, StoreScale.Of(experiment, experiment.Deployment.ContainerOf(settings.Self)));
+        return stored with { State = state with { WholeAccounts = whole, Application = own }, Ledger = FolderOf(experiment) };
+    }
+
+    private static StateStoreSettings Scaled(StateStoreSettings state, StoreScale scale)
+    {
+        var ofRecords = new ByteCount((long)(state.Cache.Bytes * scale.RecordCacheShare));
+        return state with
+        {
+            Cache = state.Cache - ofRecords,
+            RecordCache = ofRecords,
+            OpenFiles = scale.OpenFiles,
+            MergeThreads = scale.MergeThreads,
+            FlushThreads = scale.FlushThreads,
+        };
     }
 
     private static PeerSettings PeersOf(ExperimentDefinition experiment) => new()

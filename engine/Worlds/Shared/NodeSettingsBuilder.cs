@@ -1,3 +1,4 @@
+using Aurigraph.Applications.Records;
 using Aurigraph.Consensus.Streaming;
 using Aurigraph.Experiment;
 using Aurigraph.Node;
@@ -21,6 +22,7 @@ public sealed class NodeSettingsBuilder
     private readonly ByteCount _window;
     private readonly ByteCount _observerWindow;
     private readonly ByteCount _batchBytes;
+    private readonly Func<NodeId, ByteCount> _snapshotWindowOf;
     private readonly FrameLimits _frames;
     private readonly NodeConstants _constants;
 
@@ -47,6 +49,7 @@ public sealed class NodeSettingsBuilder
         _window = LoadWindows.OfBodies(experiment);
         _observerWindow = LoadWindows.OfObservers(experiment);
         _batchBytes = ByteCount.Min(ProcessBudget.BatchBytes(experiment), FrameLimits.BatchMax);
+        _snapshotWindowOf = node => LoadWindows.OfSnapshot(experiment, deployment.ContainerOf(node));
         _frames = FramesOf(experiment);
     }
 
@@ -81,7 +84,10 @@ public sealed class NodeSettingsBuilder
         Schedule = _experiment.Schedule,
         Mix = _experiment.Workload.Mix,
         Follow = container.Role == NodeRole.Slim ? container.Follow : StreamContent.Full,
-        StateBuffer = new(_constants.Of(NodeConstant.StateBufferBytes, ProcessBudget.StateBufferOf(_experiment, container).Bytes)),
+        StateBuffer = new(StateBufferBytes(container)),
+        AmendedWordsMax = WholeCheckpoint.CanBeAmended(_experiment)
+            ? WholeCheckpoint.AmendedWordsMax(Math.Min(StateBufferBytes(container), RecordLimits.ChangedBytesMax)) : null,
+        SnapshotWindowOf = _snapshotWindowOf,
         StateBytesPerTransaction = _experiment.StateBytesPerTransaction,
         StreamWindow = new(_constants.Of(NodeConstant.StreamWindowBytes, LoadWindows.OfStream(_experiment, container).Bytes)),
         RecordBytesPerTransaction = _experiment.RecordLimits().HasRecords
@@ -91,6 +97,9 @@ public sealed class NodeSettingsBuilder
         Replica = Replica(container, index),
         Origin = Origin(container),
     };
+
+    private long StateBufferBytes(Container container) =>
+        _constants.Of(NodeConstant.StateBufferBytes, ProcessBudget.StateBufferOf(_experiment, container).Bytes);
 
     private ReplicaSettings Replica(Container container, int index) => new(_frames.Fit(_experiment.Consensus))
     {

@@ -63,6 +63,7 @@ internal static class StorageBuilder
             Nonces = storage.GetOr(NodeKeys.Nonces, NonceRule.Any),
             Retention = storage.TryGet(NodeKeys.Retention, out Duration retention) ? retention : null,
             ReadAhead = storage.TryGet(NodeKeys.ReadAhead, out ByteCount readAhead) ? readAhead : null,
+            MergeThreads = storage.TryGet(NodeKeys.MergeThreads, out int threads) ? threads : null,
             AccountSize = size,
             IsCompressed = storage.Get(NodeKeys.Compression) != "none",
             BloomFilterBits = storage.Get(NodeKeys.BloomFilterBits),

@@ -59,17 +59,12 @@ internal static class MixChecks
             yield return Invariant($"the shares add up to {100 * shares:0.##} %; change them so that they add up to 100 %");
         if (experiment.Live.ProtocolVersion < ProtocolVersions.WithCalls && !experiment.Faults.Any(f => f is CrashFault { Upgrades: true }))
             yield return $"a mix needs protocol version {ProtocolVersions.WithCalls}; remove `live.protocolVersion`, or the mix";
-        if (experiment.RecordLimits() is not { HasRecords: true } limits)
+        if (!experiment.RecordLimits().HasRecords)
             yield break;
         if (experiment.Live.ProtocolVersion < ProtocolVersions.WithRecords)
             yield return $"records need protocol version {ProtocolVersions.WithRecords}; remove `live.protocolVersion`, or the records";
         if (experiment.Storage.Engine == StateEngine.Memory)
             yield return "records need a database; remove `storage.engine: memory`";
-        if (limits.CallBytesMax > RecordLimits.BatchBytesMax)
-        {
-            yield return $"a transaction could name {limits.KeysMax} records of {new ByteCount(limits.ValueBytesMax)}, but a batch holds "
-                + $"at most {new ByteCount(RecordLimits.BatchBytesMax)} of records; use fewer or smaller records";
-        }
     }
 
     private static IEnumerable<string> OfRecords(ExperimentDefinition experiment, TransactionKind kind)
@@ -78,6 +73,11 @@ internal static class MixChecks
         {
             yield return Invariant($"`{kind.Name}` names {kind.Records.Named} records; let its `reads`, `changes` and `creates` add up to ")
                 + $"a number from 1 to {RecordLimits.KeysCeiling}";
+        }
+        if (new RecordLimits(kind.Records.ValueBytes, (int)kind.Records.Named).CallBytesMax > RecordLimits.BatchBytesMax)
+        {
+            yield return Invariant($"`{kind.Name}` names {kind.Records.Named} records of {new ByteCount(kind.Records.ValueBytes)}, but a ")
+                + $"batch holds at most {new ByteCount(RecordLimits.BatchBytesMax)} of records; use fewer or smaller records";
         }
         if (kind.Records.Reads + kind.Records.Changes > 0 && experiment.Workload.Accounts.Records == 0)
             yield return $"`{kind.Name}` uses existing records, but there are none; raise `workload.records.existing`";

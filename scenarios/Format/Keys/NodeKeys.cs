@@ -99,6 +99,11 @@ internal static class NodeKeys
         "Size of one write buffer of the state store.") { Default = "64MB" };
     public static readonly Key<int> WriteBuffers = new("writeBuffers", Quantities.Integer.Between(1, 64),
         "Number of write buffers per process.") { Default = "2" };
+    public static readonly Key<int> MergeThreads = new("mergeThreads", Quantities.Integer.Between(1, StoreScale.MergeThreadsMax),
+        "Threads on which each process merges the files of its state stores. LevelDB always has one.")
+    {
+        DefaultNote = "one for every two cores and every 256 MB, from 1 to 16",
+    };
     public static readonly Key<string> Compression = new("compression", new ChoiceShape<string>(("snappy", "snappy"), ("none", "none")),
         "Compression of the state store. The cost table states the ratio.") { Default = "snappy" };
     public static readonly Key<int> BloomFilterBits = new("bloomFilterBits", Quantities.Integer.Between(0, 64),
@@ -121,7 +126,7 @@ internal static class NodeKeys
         "Use `none` for comparison only.") { Default = "batch" };
     public static readonly GroupShape Storage = new("the storage group", Engine, State, CheckpointInterval, Nonces, Retention,
         Cache, WriteBuffer,
-        WriteBuffers, Compression, BloomFilterBits, ReadAhead, AccountSize, DataSize, WriteAmplification, Sync);
+        WriteBuffers, MergeThreads, Compression, BloomFilterBits, ReadAhead, AccountSize, DataSize, WriteAmplification, Sync);
 
     public static readonly Key<SignatureScheme> Scheme = new("scheme",
         new ChoiceShape<SignatureScheme>([.. CostKeys.Schemes])

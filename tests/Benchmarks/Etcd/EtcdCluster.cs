@@ -16,6 +16,9 @@ internal sealed class EtcdCluster : ICluster
 {
     private const int OperationsByDefault = 128;
 
+    /// <summary>Under a flood of puts, the defaults would exceed the quota of 2 GB, and keep 100,000 entries in memory.</summary>
+    private static readonly string[] ForPuts = ["--quota-backend-bytes", "8000000000", "--snapshot-count", "1000"];
+
     private readonly HttpClient _http = new(new SocketsHttpHandler { UseProxy = false, MaxConnectionsPerServer = 256 });
     private readonly EtcdSettings _settings;
     private readonly int _firstPort = FreePorts.Find(6) ?? throw new IOException("No ports are free.");
@@ -32,7 +35,7 @@ internal sealed class EtcdCluster : ICluster
                 "--listen-peer-urls", PeerUrl(m), "--initial-advertise-peer-urls", PeerUrl(m),
                 "--listen-client-urls", ClientUrl(m), "--advertise-client-urls", ClientUrl(m),
                 "--heartbeat-interval", $"{EtcdSettings.HeartbeatMs}", "--election-timeout", $"{EtcdSettings.ElectionTimeoutMs}",
-                "--max-txn-ops", $"{Math.Max(OperationsByDefault, settings.Puts)}",
+                "--max-txn-ops", $"{Math.Max(OperationsByDefault, settings.Puts)}", .. settings.Puts > 0 ? ForPuts : [],
             ],
             new Dictionary<string, string>(StringComparer.Ordinal), Path.Combine(folder, $"{NameOf(m)}.log")))];
     }
@@ -78,10 +81,20 @@ internal sealed class EtcdCluster : ICluster
     }
 
     /// <inheritdoc/>
+    public async Task FillAsync(int leader)
+    {
+        using var client = new EtcdClient(new Uri(ClientUrl(leader)).Authority);
+        byte[] value = RandomNumberGenerator.GetBytes(_settings.PutBytes);
+        var open = new ParallelOptions { MaxDegreeOfParallelism = _settings.OpenBatches };
+        await Parallel.ForEachAsync(Enumerable.Range(0, _settings.Keys).Chunk(_settings.Puts), open,
+            async (keys, _) => await client.PutAllAsync(keys, value).ConfigureAwait(false)).ConfigureAwait(false);
+    }
+
+    /// <inheritdoc/>
     public async Task<(double PerSecond, long All)> SaturateAsync(int leader)
     {
         using var client = new EtcdClient(new Uri(ClientUrl(leader)).Authority);
-        byte[] value = RandomNumberGenerator.GetBytes(EtcdSettings.PutBytes);
+        byte[] value = RandomNumberGenerator.GetBytes(_settings.PutBytes);
         var clock = Stopwatch.StartNew();
         long all = 0, measured = 0;
         await Task.WhenAll(Enumerable.Range(0, _settings.OpenBatches).Select(_ => KeepSendingAsync())).ConfigureAwait(false);
@@ -116,7 +129,7 @@ internal sealed class EtcdCluster : ICluster
     {
         HashSet<int> keys = [];
         while (keys.Count < _settings.Puts)
-            keys.Add(RandomNumberGenerator.GetInt32(EtcdSettings.Accounts));
+            keys.Add(RandomNumberGenerator.GetInt32(_settings.Keys));
         return keys;
     }
 

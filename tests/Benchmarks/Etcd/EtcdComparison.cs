@@ -13,7 +13,10 @@ internal static class EtcdComparison
           --idle S            how long idle followers are measured, after the load (default 10; 0 for not at all)
           --rate N            transactions per second (default 185)
           --batch N           most transactions in an entry of the node's log (default 1, as in etcd)
-          --puts N            measures the highest rate of puts of 1 KB instead, with N in each entry; the sides then take turns
+          --puts N            measures the highest rate of puts instead, with N in each entry; the sides then take turns. Needs root.
+          --keys N            with --puts: the keys that both sides start with (default 100000)
+          --value N           with --puts: the bytes of a value (default 1000)
+          --memory MB         with --puts: the limit of each member, with its page cache (default 2000)
           --open N            with --puts: the batches that clients keep under way (default 32)
           --rounds N          with --puts: the turns of each side (default 3)
           --sides NAME,...    node, etcd or both (default)

@@ -23,15 +23,15 @@ internal sealed record EtcdSettings(string Program, string Folder, string[] Opti
     /// <summary>Number of accounts, and of keys in etcd.</summary>
     public const int Accounts = 100_000;
 
-    /// <summary>Bytes of the value of a put.</summary>
-    public const int PutBytes = 1_000;
-
     /// <summary>Puts are counted from this second of a stage to its end.</summary>
     public const int PutWarmupSeconds = 8;
 
     /// <summary>The names of all options. Each takes a value.</summary>
     public static IReadOnlyList<string> Names { get; } =
-        ["--seconds", "--idle", "--rate", "--batch", "--sides", "--etcd", "--environment", "--set", "--puts", "--open", "--rounds"];
+    [
+        "--seconds", "--idle", "--rate", "--batch", "--sides", "--etcd", "--environment", "--set", "--puts", "--open", "--rounds", "--keys",
+        "--value", "--memory",
+    ];
 
     /// <summary>Number of stages of load.</summary>
     public int Stages => (StudyOptions.Number(Options, "--seconds", 80) + StageSeconds - 1) / StageSeconds;
@@ -50,6 +50,15 @@ internal sealed record EtcdSettings(string Program, string Folder, string[] Opti
 
     /// <summary>The batches of puts that clients keep under way.</summary>
     public int OpenBatches => StudyOptions.Number(Options, "--open", 32);
+
+    /// <summary>The keys that both sides have before the puts are measured, and among which the puts draw.</summary>
+    public int Keys => StudyOptions.Number(Options, "--keys", Accounts);
+
+    /// <summary>Bytes of the value of a put.</summary>
+    public int PutBytes => StudyOptions.Number(Options, "--value", 1_000);
+
+    /// <summary>The memory of each member while puts are measured, with its page cache, in megabytes.</summary>
+    public int MemoryMb => StudyOptions.Number(Options, "--memory", 2_000);
 
     /// <summary>How often each side is saturated with puts.</summary>
     public int Rounds => StudyOptions.Number(Options, "--rounds", 3);

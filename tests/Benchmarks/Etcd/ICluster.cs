@@ -14,6 +14,10 @@ internal interface ICluster : IDisposable
     /// <returns>The median finality after the warm-up of the stage, milliseconds.</returns>
     Task<double> LoadAsync(int leader);
 
+    /// <summary>Gives the cluster a value for each of the <see cref="EtcdSettings.Keys"/>.</summary>
+    /// <param name="leader">The member that leads.</param>
+    Task FillAsync(int leader);
+
     /// <summary>Keeps <see cref="EtcdSettings.OpenBatches"/> batches of puts under way at a member for one stage. Fails unless all of them
     /// are acknowledged.</summary>
     /// <param name="leader">The member that leads.</param>

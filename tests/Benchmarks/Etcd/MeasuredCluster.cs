@@ -7,7 +7,7 @@ namespace Aurigraph.Benchmarks.Etcd;
 internal sealed class MeasuredCluster(ICluster cluster, CancellationToken stop)
 {
     private static readonly TimeSpan Poll = TimeSpan.FromMilliseconds(100);
-    private static readonly TimeSpan ReadyTimeout = TimeSpan.FromSeconds(60);
+    private static readonly TimeSpan ReadyTimeout = TimeSpan.FromSeconds(180);
 
     /// <summary>Left out at the start of a stage and of the idle time, while a driver starts or the load dies down.</summary>
     private static readonly TimeSpan Settling = TimeSpan.FromSeconds(4);
@@ -44,9 +44,10 @@ internal sealed class MeasuredCluster(ICluster cluster, CancellationToken stop)
             last.Leader.Since(first.Leader, entries), finalityMs);
     }
 
-    /// <summary>Runs one stage with as many puts as the cluster takes.</summary>
+    /// <summary>Fills the cluster, and runs one stage with as many puts as the cluster takes.</summary>
     public async Task<PutFigures> SaturateAsync()
     {
+        await cluster.FillAsync(_leader).ConfigureAwait(false);
         long first = (await ReadAsync().ConfigureAwait(false)).CommitIndex;
         (double perSecond, long all) = await cluster.SaturateAsync(_leader).ConfigureAwait(false);
         long last = (await ReadAsync().ConfigureAwait(false)).CommitIndex;

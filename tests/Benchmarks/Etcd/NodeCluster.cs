@@ -46,7 +46,7 @@ internal sealed class NodeCluster : ICluster
         drain: 30s
         deployment:
           containers:
-            - { role: validator, count: 3, cores: 2, memory: 1GB }
+            - { role: validator, count: 3, cores: 2, memory: {{(_settings.Puts > 0 ? _settings.MemoryMb : 1_000)}}MB }
         consensus: { electionTimeout: {{EtcdSettings.ElectionTimeoutMs}}ms, heartbeat: {{EtcdSettings.HeartbeatMs}}ms }
         {{(_settings.Puts > 0 ? Puts : Transfers)}}
 
@@ -63,18 +63,18 @@ internal sealed class NodeCluster : ICluster
         live: { basePort: {{_firstPort}} }
         """;
 
-    /// <summary>etcd keeps all its keys in the page cache, so the cache of a node has room for all records too.</summary>
+    /// <summary>etcd caches its keys in whatever memory it has left. A node gets a third of its memory as its cache.</summary>
     private string Puts => $$"""
         batching: { maxTransactions: {{_settings.Puts}}, maxDelay: 100ms }
-        storage: { state: memory, cache: 256MB, writeBuffer: 64MB }
+        storage: { state: memory, cache: {{_settings.MemoryMb / 3}}MB, writeBuffer: {{Math.Min(64, _settings.MemoryMb / 16)}}MB }
         crypto: { scheme: none }
         workload:
           submitTo: validator
           client: { protocol: grpc-batch }
           arrival: { closed: { clients: {{_settings.Puts * _settings.OpenBatches}}, think: 0s } }
           accounts: { count: {{EtcdSettings.Accounts}}, skew: none }
-          records: { existing: {{EtcdSettings.Accounts}} }
-          mix: [ { name: put, share: 100%, writes: 0, records: { changes: 1, size: {{EtcdSettings.PutBytes}}B } } ]
+          records: { existing: {{_settings.Keys}} }
+          mix: [ { name: put, share: 100%, writes: 0, records: { changes: 1, size: {{_settings.PutBytes}}B } } ]
           stages: [ { rate: 1M/s, for: rest } ]
         live: { basePort: {{_firstPort}}, grpcPort: {{_firstPort + GrpcOffset}} }
         """;
@@ -99,6 +99,9 @@ internal sealed class NodeCluster : ICluster
 
     /// <inheritdoc/>
     public async Task<double> LoadAsync(int leader) => (double)(await DriveAsync(leader).ConfigureAwait(false))["finalityMs"]!["p50"]!;
+
+    /// <summary>Does nothing, because each node sets up its records before it is ready.</summary>
+    public Task FillAsync(int leader) => Task.CompletedTask;
 
     /// <inheritdoc/>
     public async Task<(double PerSecond, long All)> SaturateAsync(int leader)

@@ -1,3 +1,5 @@
+using Aurigraph.Testbed.Budgets;
+using Aurigraph.Units;
 using MathNet.Numerics.Statistics;
 
 namespace Aurigraph.Benchmarks.Etcd;
@@ -34,13 +36,23 @@ internal static class PutComparison
         if (!settings.Has(side))
             return null;
         string folder = Directory.CreateDirectory(Path.Combine(settings.Folder, side)).FullName;
+        var memory = new ByteCount(settings.MemoryMb * 1_000_000L);
+        IControlGroup[] limits = [.. Enumerable.Range(1, 3).Select(member =>
+            ControlGroups.Detect().Make($"aurigraph-puts-{Environment.ProcessId}-{member}", Environment.ProcessorCount, memory))];
         PutFigures figures;
-        using (ICluster cluster = start(folder))
+        try
         {
+            using ICluster cluster = start(folder);
+            foreach ((IControlGroup limit, ServerProcess member) in limits.Zip(cluster.Members))
+                limit.Enter(member.Id);
             var measured = new MeasuredCluster(cluster, stop);
             await measured.StartAsync().ConfigureAwait(false);
             figures = await measured.SaturateAsync().ConfigureAwait(false);
             await measured.CheckFollowersAsync().ConfigureAwait(false);
+        }
+        finally
+        {
+            Array.ForEach(limits, limit => limit.Remove());
         }
         Directory.Delete(folder, recursive: true);
         return figures;

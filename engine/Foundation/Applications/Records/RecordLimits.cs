@@ -30,7 +30,7 @@ public readonly record struct RecordLimits(int ValueBytesMax, int KeysMax)
     /// <summary>The most bytes of keys and values that one call can name.</summary>
     public long CallBytesMax => (long)KeysMax * (ValueBytesMax + RecordKeys.BytesMax);
 
-    /// <summary>The most calls whose records fit into <see cref="BatchBytesMax"/>; at least 1.</summary>
+    /// <summary>The calls whose records fit into <see cref="BatchBytesMax"/> even if each reaches both limits; at least 1.</summary>
     public int BatchCallsMax => HasRecords ? (int)Math.Max(1, BatchBytesMax / CallBytesMax) : int.MaxValue;
 
     /// <summary>The limits of one version.</summary>

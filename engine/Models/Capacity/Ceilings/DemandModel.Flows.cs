@@ -203,7 +203,10 @@ internal sealed partial class DemandModel
         double cpu = whole.CpuNs(_costs.Node);
         double writing = (cpu / 1e9) + (whole.Syncs * disk.SyncLatency.Seconds) + (writers * (whole.Bytes / disk.Writes.BytesPerSecond));
         double due = Math.Clamp(whole.Interval.Seconds * demand.Batches, 1, whole.Entries) / demand.Batches;
-        due = Math.Min(due, _layout.StoreOf(container).CheckpointTransactionsMax / demand.Tps); // Changed records make it early.
+        StoreModel store = _layout.StoreOf(container);
+        due = Math.Min(due, store.CheckpointTransactionsMax / demand.Tps); // Changed records make it early.
+        if (!store.WritesWhole(due * demand.Tps))
+            return;
         double rate = _containers[container].Nodes.Count / Math.Max(due, writing);
         Charge(demand, container, Work.Checkpoints, rate * cpu, _containers[container].Role != NodeRole.Validator);
         demand.Durable[index] += rate * whole.Bytes;

@@ -103,7 +103,7 @@ internal sealed partial class ResourceList
     {
         StoreModel store = _layout.StoreOf(container);
         DiskModel disk = _layout.DiskUsedBy(container);
-        (double cpuNs, double seconds) = store.Whole is not { } whole ? (0, 0)
+        (double cpuNs, double seconds) = store.Whole is not { } whole || !store.WritesWhole(store.CheckpointTransactionsMax) ? (0, 0)
             : (whole.CpuNs(_experiment.Costs.Node), (whole.Syncs * disk.SyncLatency.Seconds) + (whole.Bytes / disk.Writes.BytesPerSecond));
         if (store is { Whole: null } or { Records: not null })
         {

@@ -198,47 +198,47 @@ internal sealed partial class ResourceList
         };
     }
 
-    /// <summary>A node reads a piece, merges it and writes it, one step after the other. The nodes of a process share one thread for
-    /// merging and one for flushing. Unmerged data delays checkpoints, so they grow until the write buffers are full and applying
+    /// <summary>A thread reads a piece, merges it and writes it, one step after the other. The nodes of a process share the threads for
+    /// merging and for flushing. Unmerged data delays checkpoints, so they grow until the write buffers are full and applying
     /// stops.</summary>
     private ResourceModel Merging()
     {
         int[] validators = [.. Enumerable.Range(0, _containers.Count).Where(c => _containers[c].Role == NodeRole.Validator)];
-        int slowest = Scarcest(validators, MergeSeconds);
+        int slowest = Scarcest(validators, c => SlowestStep(c).Seconds);
         StoreModel store = _layout.StoreOf(slowest);
-        StoreDemand demand = Saturated(slowest);
-        (double seconds, double shared) = (MergeSeconds(slowest), SharedThreadSeconds(slowest));
-        double cpu = seconds > shared ? MergeCpuSeconds(slowest) : shared;
+        BackgroundStep step = SlowestStep(slowest);
+        string[] ofThreads = _experiment.Storage.Engine == StateEngine.RocksDb ? ["storage.mergeThreads"] : [];
         return new ResourceModel
         {
             Resource = Resources.StoreMerging,
             Law = "merging of the store",
             Keys = ["costs.storeMergePerByte", "costs.stateBytesPerTransaction", "storage.writeBuffer", "storage.writeAmplification",
-                "costs.diskBandwidth"],
-            Use = d => d.Tps * (seconds + (cpu * Stretch(d.Paused[slowest]))) / _running,
+                "costs.diskBandwidth", .. ofThreads],
+            Use = d => d.Tps * (step.Seconds + (step.Cpu / step.Threads * Stretch(d.Paused[slowest]))) / _running,
             Where = _ => "every validator",
-            Formula = _ => $"1 thread / ({Figures.Time(cpu)} of CPU time + {Figures.Time(seconds - cpu)} of disk time) for "
-                + $"{(seconds > shared || store.Sharing == 1 ? "" : $"{store.Sharing} nodes, each with ")}"
-                + $"{Figures.Bytes(demand.LoggedBytes)} of state, rewritten {Figures.Number(store.MergedPerByte)} times",
+            Formula = _ => $"{Counted.Of(step.Threads, "thread")} / ({Figures.Time(step.Cpu)} of CPU time + {Figures.Time(step.Disk)} "
+                + $"of disk time) for {(step.Nodes == 1 ? "" : $"{step.Nodes} nodes, each with ")}"
+                + $"{Figures.Bytes(Saturated(slowest).LoggedBytes)} of state, rewritten {Figures.Number(store.MergedPerByte)} times",
         };
     }
 
     private StoreDemand Saturated(int container) =>
         StoreDemand.Of(_layout.StoreOf(container), _layout.StoreOf(container).CheckpointTransactionsMax);
 
-    private double MergeCpuSeconds(int container) => Saturated(container).LoggedBytes * _layout.StoreOf(container).MergeCpuPerByteNs / 1e9;
-
-    private double SharedThreadSeconds(int container)
+    private BackgroundStep SlowestStep(int container)
     {
-        StoreModel store = _layout.StoreOf(container);
-        return store.Sharing * Saturated(container).LoggedBytes * Math.Max(store.MergeCpuPerByteNs, store.FlushCpuPerByteNs) / 1e9;
-    }
-
-    private double MergeSeconds(int container)
-    {
-        DiskModel disk = _layout.DiskUsedBy(container);
-        return Math.Max(SharedThreadSeconds(container), MergeCpuSeconds(container)
-            + (Saturated(container).MergedBytes * ((1 / disk.Writes.BytesPerSecond) + (1 / disk.Reads.BytesPerSecond))));
+        (StoreModel store, StoreDemand demand, DiskModel disk) =
+            (_layout.StoreOf(container), Saturated(container), _layout.DiskUsedBy(container));
+        (double merging, double flushing) =
+            (demand.LoggedBytes * store.MergeCpuPerByteNs / 1e9, demand.LoggedBytes * store.FlushCpuPerByteNs / 1e9);
+        double onDisk = demand.MergedBytes * ((1 / disk.Writes.BytesPerSecond) + (1 / disk.Reads.BytesPerSecond));
+        BackgroundStep[] steps =
+        [
+            new(store.Sharing, store.MergeThreads, store.Sharing * merging, Disk: 0),
+            new(store.Sharing, store.FlushThreads, store.Sharing * flushing, Disk: 0),
+            new(Nodes: 1, store.MergeThreads, merging, onDisk),
+        ];
+        return steps.MaxBy(step => step.Seconds);
     }
 
     private StoreModel SlowestStore(Func<StoreModel, double> seconds) =>
@@ -281,4 +281,10 @@ internal sealed partial class ResourceList
     }
 
     private static string Time(double nanoseconds) => Figures.Time(nanoseconds / 1e9);
+
+    /// <summary>The seconds of CPU time and of disk time that some threads spend on a transaction, for the stores of some nodes.</summary>
+    private readonly record struct BackgroundStep(int Nodes, int Threads, double Cpu, double Disk)
+    {
+        public double Seconds => (Cpu + Disk) / Threads;
+    }
 }

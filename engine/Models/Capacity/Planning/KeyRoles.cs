@@ -23,7 +23,7 @@ public static class KeyRoles
         (KeyRole.Design, "consensus.maxAppendBytes consensus.maxUncommittedBytes consensus.appendDelay consensus.dissemination"),
         (KeyRole.Design, "consensus.promotionLag consensus.retainedEntries consensus.snapshotRate consensus.diskStallTimeout"),
         (KeyRole.Design, "storage.engine storage.state storage.checkpointInterval storage.cache storage.writeBuffer storage.writeBuffers"),
-        (KeyRole.Design, "storage.compression storage.bloomFilterBits storage.readAhead storage.writeAmplification"),
+        (KeyRole.Design, "storage.compression storage.bloomFilterBits storage.readAhead storage.writeAmplification storage.mergeThreads"),
     }.SelectMany(marks => marks.Keys.Split(' ').Select(key => (key, marks.Role))).ToDictionary(StringComparer.Ordinal);
 
     /// <summary>The role of a key; null if it has none.</summary>

@@ -139,6 +139,23 @@ public sealed partial record CostTable
     /// <summary>CPU time per byte that compactions merge, before compression, nanoseconds.</summary>
     public double StoreMergePerByteNs { get; init; }
 
+    /// <summary>How many times as fast, per byte, records of <see cref="LargeRowBytes"/> are flushed and merged as accounts; from 1 to
+    /// 30.</summary>
+    public double StoreRecordSpeedup { get; init; } = 1;
+
+    /// <summary>The size of the records for which <see cref="StoreRecordSpeedup"/> is stated, bytes.</summary>
+    public const int LargeRowBytes = 4_000;
+
+    /// <summary>The CPU time of flushing or merging a byte of records, relative to a byte of accounts; above 0. It has a part for each row
+    /// and a part for each byte, which follow from <see cref="StoreRecordSpeedup"/>.</summary>
+    /// <param name="rowBytes">The size of a record with its key; at least 1.</param>
+    public double RecordCostFactor(double rowBytes)
+    {
+        const double AccountBytes = StorageSettings.UsualAccountSize;
+        double perRow = (1 - (1 / StoreRecordSpeedup)) / ((1 / AccountBytes) - (1.0 / LargeRowBytes));
+        return 1 + (perRow * ((1 / rowBytes) - (1 / AccountBytes)));
+    }
+
     /// <summary>Size of compressed blocks relative to the state in them, in (0, 1].</summary>
     public double StoreCompressionRatio { get; init; } = 1;
 

@@ -20,7 +20,7 @@ public sealed record ProcessBudget
     private const long CacheBytesMin = 1_000_000;
     private const long WriteBufferBytesMin = 256_000;
 
-    /// <summary>Beside whole checkpoints, a store takes only the rest of the ledger's state, such as contracts of at most 1 MB.</summary>
+    /// <summary>A store without accounts and records takes only the rest of the ledger's state, such as contracts of 1 MB.</summary>
     private const long WriteBufferBytesWithoutAccounts = 4_000_000;
 
     /// <summary>While it is written, a checkpoint exists about four times: in a batch, in the store's log and in a write buffer. That
@@ -92,13 +92,13 @@ public sealed record ProcessBudget
     /// <summary>What the process needs with the stated caches and write buffers, before mempools and logs grow.</summary>
     public required ByteCount Usual { get; init; }
 
-    /// <summary>Limit of the managed heap.</summary>
+    /// <summary>Limit of the managed heap. It includes the part of <see cref="Cache"/> that holds written records.</summary>
     public required ByteCount Heap { get; init; }
 
     /// <summary>The part of <see cref="Heap"/> that bodies, mempools, logs and their garbage may fill.</summary>
     public required ByteCount HeapForLoad { get; init; }
 
-    /// <summary>Size of the block caches of all its stores.</summary>
+    /// <summary>Size of the caches of all its stores.</summary>
     public required ByteCount Cache { get; init; }
 
     /// <summary>The part of the stated caches and write buffers that fits, in (0, 1].</summary>
@@ -160,7 +160,7 @@ public sealed record ProcessBudget
     /// leave unused goes to mempools and logs.</summary>
     public static ByteCount WriteBufferOf(ExperimentDefinition experiment, Container container)
     {
-        if (WholeCheckpoint.Of(experiment, container) is null)
+        if (WholeCheckpoint.Of(experiment, container) is null || experiment.RecordLimits().HasRecords)
             return container.WriteBuffer;
         int nodes = container.Nodes.Count / container.Processes;
         return ByteCount.Min(container.WriteBuffer, new ByteCount(nodes * WriteBufferBytesWithoutAccounts));
@@ -207,7 +207,7 @@ public sealed record ProcessBudget
         long limit = Math.Min(stated, systemLimit?.Bytes ?? long.MaxValue);
         int stores = experiment.Storage.Engine == StateEngine.Memory ? 0 : nodes.Count;
         long outside = RuntimeBytes + (nodes.Count * (NodeBytes + (PeerBytes * experiment.Deployment.AllNodes.Count())))
-            + (stores == 0 ? 0 : MergeBytes + (stores * StoreBytes));
+            + (stores == 0 ? 0 : MergeBytes + (stores * StoreBytes) + ScaledStoreBytes(experiment, containers));
         long heapLeast = HeapBytes + containers.Sum(
             c => NodeHeapBytes + BalanceBytes(experiment, c) + InFlightBytes(experiment, c) + ReplayBytes(experiment, c));
         long cache = stores == 0 ? 0 : containers.Sum(c => CachePerNode(experiment, c));
@@ -241,7 +241,7 @@ public sealed record ProcessBudget
             Limit = new ByteCount(limit),
             Least = new ByteCount(outside + heapLeast + storeLeast),
             Usual = new ByteCount(outside + heapLeast + store),
-            Heap = new ByteCount(heap),
+            Heap = new ByteCount(heap + (long)(storeShare * containers.Sum(c => RecordCacheBytes(experiment, c)))),
             HeapForLoad = new ByteCount(heap - HeapBytes - outcomeBytes - containers.Sum(c => NodeHeapBytes + BalanceBytes(experiment, c))),
             Cache = new ByteCount(Math.Max(stores * CacheBytesMin, (long)(cache * storeShare))),
             StoreShare = storeShare,
@@ -301,6 +301,21 @@ public sealed record ProcessBudget
     private static long CachePerNode(ExperimentDefinition experiment, Container container) =>
         experiment.LooksUpState() ? container.CacheIn(experiment.Storage).Bytes * container.Processes / container.Nodes.Count
             : CacheBytesMin;
+
+    private static double RecordCacheBytes(ExperimentDefinition experiment, Container container) =>
+        CachePerNode(experiment, container) * StoreScale.Of(experiment, container).RecordCacheShare;
+
+    /// <summary>The memory of further threads that merge, and of further open files. A store that nothing is looked up in is too small to
+    /// need them.</summary>
+    private static long ScaledStoreBytes(ExperimentDefinition experiment, Container[] containers)
+    {
+        if (!experiment.LooksUpState())
+            return 0;
+        double files = containers.Sum(c =>
+            Math.Max(0, Math.Min(StoreScale.TablesOf(experiment, c), StoreScale.Of(experiment, c).OpenFiles) - StoreScale.OpenFilesMin));
+        int threads = containers.Max(c => StoreScale.Of(experiment, c).MergeThreads);
+        return ((threads - 1) * MergeBytes) + (long)(files * StoreScale.OpenFileBytes(experiment.Storage));
+    }
 
     private static long WriteBuffersPerNode(Container container) =>
         (container.WriteBuffer * container.WriteBuffers).Bytes * container.Processes / container.Nodes.Count;

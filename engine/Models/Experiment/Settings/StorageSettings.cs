@@ -44,6 +44,10 @@ public sealed record StorageSettings(StateEngine Engine, ByteCount DataSize, Syn
     /// <summary>Bits per key of the state store's Bloom filters; 0 for no filters.</summary>
     public int BloomFilterBits { get; init; } = 10;
 
+    /// <summary>The threads on which a process merges, from 1 to <see cref="StoreScale.MergeThreadsMax"/>. Null to derive them from its
+    /// cores and memory.</summary>
+    public int? MergeThreads { get; init; }
+
     /// <summary>Bytes flushed and merged per byte of state, after compression and without the store's own log; at least 1. Null to derive
     /// it from <see cref="LeveledTree"/>.</summary>
     public double? WriteAmplification { get; init; }

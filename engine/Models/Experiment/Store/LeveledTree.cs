@@ -25,7 +25,8 @@ public sealed class LeveledTree
     /// <summary>Size of the levels between level 0 and the last one, relative to the data.</summary>
     private const double Between = 1.0 / Fanout;
 
-    private static readonly ByteCount BufferMin = new(64_000);
+    /// <summary>The smallest write buffer of a store.</summary>
+    internal static readonly ByteCount BufferMin = new(64_000);
 
     /// <summary>Derives the tree of a store.</summary>
     /// <param name="data">Size of the data; not negative.</param>

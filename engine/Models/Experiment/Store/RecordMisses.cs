@@ -2,14 +2,14 @@ using Aurigraph.Units;
 
 namespace Aurigraph.Experiment;
 
-/// <summary>The share of the lookups of existing records that neither a write buffer nor the cache answers.
+/// <summary>The share of the lookups of existing records that neither recent writes nor the cached blocks answer.
 /// <para>This extends <see cref="CheApproximation"/> to blocks that go out of date. A changed record moves to a new block, and a merge
 /// replaces every block that it reads. New blocks are not in the cache. So a lookup hits only if, looking back in time, another lookup
 /// in the same block comes before the record's last change, before the last merge of its block, and within Che's time T. All of these
 /// count as Poisson processes. Time is counted in lookups.</para></summary>
 /// <param name="Popularity">How often each record is used.</param>
 /// <param name="RowsPerBlock">The number of records in a block; at least 1.</param>
-/// <param name="Buffered">The recent changes that the write buffers hold; not negative.</param>
+/// <param name="Buffered">The recent changes that the write buffers or the cache of written records hold; not negative.</param>
 internal sealed record RecordMisses(AccountPopularity Popularity, double RowsPerBlock, double Buffered)
 {
     /// <summary>After so many lookups for each record, the rate of a block's lookups no longer depends on the time.</summary>

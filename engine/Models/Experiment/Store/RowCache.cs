@@ -12,7 +12,9 @@ internal readonly record struct RowCache(double AccountShare, double RecordShare
     /// <summary>Index bytes per block: a key, and the position of the block.</summary>
     private const int IndexEntryBytes = 20;
 
-    private const double HeldForIndices = 0.5;
+    /// <summary>The share of a cache in which filters and indexes take precedence.</summary>
+    public const double HeldForIndices = 0.5;
+
     private const int Halvings = 50;
 
     /// <summary>Divides a cache.</summary>
@@ -38,10 +40,11 @@ internal readonly record struct RowCache(double AccountShare, double RecordShare
         return new RowCache(ShareOf(accounts, ofAccounts), ShareOf(records, bytes - kept - ofAccounts), indexBlocks);
     }
 
-    private static double ShareOf(CachedRows rows, double room) => rows.Bytes > 0 ? Math.Clamp(room / rows.Bytes, 0, 1) : 1;
-
-    private static double IndexBytes(CachedRows rows, int filterBits) => (rows.Bytes / Math.Max(1, rows.RowBytes) * filterBits / 8)
+    /// <summary>The size of the filters and indexes of some rows.</summary>
+    public static double IndexBytes(CachedRows rows, int filterBits) => (rows.Bytes / Math.Max(1, rows.RowBytes) * filterBits / 8)
         + (rows.Bytes / Math.Max(StoreModel.BlockBytes, rows.RowBytes) * IndexEntryBytes);
+
+    private static double ShareOf(CachedRows rows, double room) => rows.Bytes > 0 ? Math.Clamp(room / rows.Bytes, 0, 1) : 1;
 
     /// <summary>The bytes that the first of two sets of rows holds in a cache that is too small for both. A block of either set stays for
     /// the same number of transactions after its last use. For this division, the rows of a set count as equally popular.</summary>

@@ -28,12 +28,14 @@ internal sealed class StoreDerivation
     private readonly LeveledTree _tree;
     private readonly BufferedReads? _buffered;
     private readonly RowCache _cache;
+    private readonly StoreScale _scale;
 
     /// <summary>Prepares the derivation, if a part of the accounts exists, from 0 to 1. A store without an age has run for long.</summary>
     public StoreDerivation(ExperimentDefinition experiment, Container container, double existing, StoreAge? age)
     {
         (_experiment, _container, _existing, _age) = (experiment, container, existing, age);
         (_whole, _records) = (WholeCheckpoint.Of(experiment, container), Executes ? RecordLoad.Of(experiment) : null);
+        _scale = StoreScale.Of(experiment, container);
         double recordBytes = _records?.StoredBytes ?? 0, entry = _records?.WrittenRowBytes ?? AccountEntryBytes;
         _bufferedPerByte = (entry + StoreModel.BufferEntryBytes) / entry;
         _tree = new LeveledTree(new ByteCount((long)(AccountBytes + recordBytes)),
@@ -79,8 +81,8 @@ internal sealed class StoreDerivation
     private bool Logs => _container.Role == NodeRole.Validator || DiskFootprint.Archives(_container);
 
     /// <summary>The model.</summary>
-    public StoreModel Model() => _records is null ? OfAccounts()
-        : WithRecords(OfAccounts(), new RecordStore(_experiment, _container, _records, _tree, _cache, FlushBytes));
+    public StoreModel Model() => WithOpening(_records is null ? OfAccounts()
+        : WithRecords(OfAccounts(), new RecordStore(_experiment, _container, _records, _tree, _cache, FlushBytes, _age)));
 
     private static double Mean(double first, double firstWeight, double second, double secondWeight) =>
         firstWeight + secondWeight > 0 ? ((first * firstWeight) + (second * secondWeight)) / (firstWeight + secondWeight) : first;
@@ -90,7 +92,7 @@ internal sealed class StoreDerivation
     private RowCache DividedCache()
     {
         double levels = 1 + UpperShare, size = CachedPerAccountByte;
-        return RowCache.Of(Share(_container.CacheIn(Storage)).Bytes, Storage.BloomFilterBits,
+        return RowCache.Of(Share(_container.CacheIn(Storage)).Bytes * (1 - _scale.RecordCacheShare), Storage.BloomFilterBits,
             LooksUpAccounts ? new CachedRows(AccountBytes * levels * size, Storage.AccountSize * size, AccountReads) : default,
             _records is null ? default : new CachedRows(_records.StoredBytes * levels, _records.RowBytes, _records.Named));
     }
@@ -142,6 +144,8 @@ internal sealed class StoreDerivation
             MergeCpuPerByteNs = merged / Compression * Costs.StoreMergePerByteNs,
             FlushCpuPerByteNs = flushed * Costs.Node.Of(NodeCost.FlushPerByte),
             Sharing = Costs.Node.IsStated ? _container.Nodes.Count / _container.Processes : 1,
+            MergeThreads = _scale.MergeThreads,
+            FlushThreads = Costs.Node.IsStated ? _scale.FlushThreads : 1,
             SlowdownBytes = Share(_container.WriteBuffer),
             LogBytesPerTransaction = Logs ? _experiment.TransactionBytes : 0,
             ApplyNs = execution.TotalNs,
@@ -162,6 +166,25 @@ internal sealed class StoreDerivation
         };
     }
 
+    /// <summary>A lookup that passes the write buffers finds its file closed as often as files are closed. It then reads the file's whole
+    /// index and filter, in one request.</summary>
+    private StoreModel WithOpening(StoreModel model)
+    {
+        double tables = StoreScale.TablesOf(_experiment, _container), closed = 1 - (_scale.OpenFiles / Math.Max(1, tables));
+        if (closed <= 0 || model.HitRatio >= 1)
+            return model;
+        var table = new CachedRows(StoreScale.TableBytes(_experiment, _container), _records?.RowBytes ?? Storage.AccountSize, 0);
+        double openings = closed * (model.Records is { } records ? records.Searched + model.OfAccounts().ReadsPerTransaction
+            : model.ReadsPerTransaction);
+        return model with
+        {
+            ClosedShare = closed,
+            BlocksPerMiss = model.BlocksPerMiss * (1 + (openings / model.DiskReadsPerTransaction)),
+            BlockBytesOnDisk =
+                Mean(model.BlockBytesOnDisk, model.DiskReadsPerTransaction, RowCache.IndexBytes(table, Storage.BloomFilterBits), openings),
+        };
+    }
+
     /// <summary>Figures per byte are weighted by the bytes of a full checkpoint, and figures per block by the blocks.</summary>
     private StoreModel WithRecords(StoreModel accounts, RecordStore records)
     {
@@ -174,6 +197,7 @@ internal sealed class StoreDerivation
         double misses = (accounts.ReadsPerTransaction * (1 - accounts.HitRatio)) + records.Misses;
         double blockBytes = Mean(accounts.BlockBytesOnDisk, accounts.DiskReadsPerTransaction,
             Math.Max(records.BlockBytes, _buffered?.MissBytes ?? 0), records.Blocks);
+        double costFactor = Costs.RecordCostFactor(records.Load.WrittenRowBytes);
         double perMerge = LeveledTree.Level0Files * records.TransactionsPerFlush;
         return accounts with
         {
@@ -190,8 +214,9 @@ internal sealed class StoreDerivation
             LoggedPerByte = 1,
             FlushedPerByte = PerByte(accounts.FlushedPerByte, flushed),
             MergedPerByte = PerByte(accounts.MergedPerByte, merged),
-            MergeCpuPerByteNs = PerByte(accounts.MergeCpuPerByteNs, merged * Costs.StoreMergePerByteNs),
-            FlushCpuPerByteNs = PerByte(accounts.FlushCpuPerByteNs, flushed * Costs.Node.Of(NodeCost.FlushPerByte)),
+            MergeCpuPerByteNs = PerByte(accounts.MergeCpuPerByteNs, merged * costFactor * Costs.StoreMergePerByteNs),
+            FlushCpuPerByteNs = PerByte(accounts.FlushCpuPerByteNs, flushed * costFactor * Costs.Node.Of(NodeCost.FlushPerByte)),
+            RowCostFactor = PerByte(1, costFactor),
             TransactionsPerMerge = accounts.TransactionsPerMerge > 0 ? Math.Min(accounts.TransactionsPerMerge, perMerge) : perMerge,
             CheckpointTransactionsMax = transactions,
         };

@@ -10,7 +10,8 @@ namespace Aurigraph.Experiment;
 /// the cache (<see cref="RowCache"/>). A miss reads one block, and one more for each sorted run above it whose filter gives a false
 /// positive. LevelDB has <see cref="BufferedReads"/>.</para>
 /// <para>Accounts in memory: nothing is read. A checkpoint writes each changed page of 512 balances once. Or it writes all
-/// accounts to a file outside the store (<see cref="Whole"/>); then a transaction writes no state of its own.</para>
+/// accounts to a file outside the store (<see cref="Whole"/>); then a transaction writes no state of its own, unless
+/// its records make checkpoints due sooner (<see cref="RecordStore.Amends"/>).</para>
 /// <para>Records share the cache and the tree with the accounts (<see cref="RecordStore"/>). With them, the figures per transaction count
 /// a record as an account, and the other figures are means over both.</para>
 /// <para>Writes: a checkpoint goes to the store's own log, which is synced, and then to files, which are merged
@@ -99,8 +100,20 @@ public sealed record StoreModel
     /// <summary>CPU time of flushes per byte of state, nanoseconds.</summary>
     public double FlushCpuPerByteNs { get; init; }
 
-    /// <summary>How many stores share one thread for flushes and one for compactions; at least 1.</summary>
+    /// <summary>What flushing or merging a byte of this store costs, relative to a byte of accounts; above 0.</summary>
+    public double RowCostFactor { get; init; } = 1;
+
+    /// <summary>How many stores share the threads for flushes and those for compactions; at least 1.</summary>
     public int Sharing { get; init; } = 1;
+
+    /// <summary>The threads for compactions; at least 1.</summary>
+    public int MergeThreads { get; init; } = 1;
+
+    /// <summary>The threads for flushes; at least 1, and at most one for each store.</summary>
+    public int FlushThreads { get; init; } = 1;
+
+    /// <summary>The share of the table files that cannot stay open, from 0 to 1. The figures of reads include opening them.</summary>
+    public double ClosedShare { get; init; }
 
     /// <summary>Bytes of state that may wait for compaction before flushes are slowed down: the size of one write buffer.</summary>
     public required ByteCount SlowdownBytes { get; init; }
@@ -279,6 +292,9 @@ public sealed record StoreModel
     /// <param name="age">What the store has written; null if it has run for long.</param>
     public static StoreModel Of(ExperimentDefinition experiment, Container container, double existing, StoreAge? age) =>
         new StoreDerivation(experiment, container, existing, age).Model();
+
+    /// <summary>Whether a checkpoint of so many transactions writes all accounts to a file.</summary>
+    public bool WritesWhole(double transactions) => Whole is not null && Records?.Amends(transactions) != true;
 
     /// <summary>The part of the costs that accounts cause.</summary>
     public StoreModel OfAccounts() => WithoutRecords ?? this;

@@ -15,6 +15,9 @@ public sealed record WholeCheckpoint(long Bytes, Duration Interval, int Entries)
     /// <summary>Bytes that are written and synced at a time.</summary>
     public const int PieceBytes = 2 << 20;
 
+    /// <summary>About the memory that a changed number takes while it is written as a row.</summary>
+    private const int AmendedWordBytes = 32;
+
     /// <summary>How many times <see cref="Entries"/> a log may hold beyond its usual length: twice for what is not durable, and once for
     /// the receiver of a snapshot.</summary>
     private const int LogSpans = 3;
@@ -41,6 +44,26 @@ public sealed record WholeCheckpoint(long Bytes, Duration Interval, int Entries)
     /// <summary>The memory that one node needs for its accounts: the current values, room for their old ones while a checkpoint is
     /// written, and two bits for each value. That is 16.25 bytes per account, and 48.75 with ordered nonces.</summary>
     public static ByteCount MemoryOf(long accounts, NonceRule nonces) => new(BytesOf(accounts, nonces) * 65 / 32);
+
+    /// <summary>Whether a checkpoint that records have made due may write only the accounts that have changed. Releases that do not speak
+    /// protocol version 8 cannot read such a store.</summary>
+    public static bool CanBeAmended(ExperimentDefinition experiment) => experiment.Storage.WritesWholeCheckpoints
+        && experiment.RecordLimits().HasRecords && experiment.Live.ProtocolVersion is null or >= ProtocolVersions.WithSignatureGroups;
+
+    /// <summary>The most changed balances and numbers of nonces that such a checkpoint writes. With more, it writes all accounts.</summary>
+    /// <param name="recordBytes">The room for changed records. The accounts may take half as much.</param>
+    public static int AmendedWordsMax(long recordBytes) => (int)Math.Max(1, recordBytes / 2 / AmendedWordBytes);
+
+    /// <summary>Estimates how many of those numbers so many transactions change; null unless <see cref="CanBeAmended"/>.</summary>
+    internal static Func<double, double>? ChangedWords(ExperimentDefinition experiment)
+    {
+        if (!CanBeAmended(experiment))
+            return null;
+        var touched = new TouchedAccounts(new AccountPopularity(experiment.Workload.Accounts.Count, experiment.Workload.Accounts.Zipf));
+        double writes = experiment.Costs.StoreReadsPerTransaction * experiment.Workload.AccountsInTransfers.Written;
+        int perSigner = experiment.Storage.Nonces == NonceRule.Ordered ? 2 : 0;
+        return transactions => touched.Among(transactions * writes) + (perSigner * touched.Among(transactions));
+    }
 
     /// <summary>CPU time of a checkpoint, nanoseconds.</summary>
     public double CpuNs(NodeCosts costs) => costs.Of(NodeCost.CheckpointConstant) + ((Syncs - 1) * costs.Of(NodeCost.SyncCpu))

@@ -3,6 +3,7 @@ using Aurigraph.Node.Agreement;
 using Aurigraph.Node.Batches;
 using Aurigraph.Node.Dissemination;
 using Aurigraph.Node.Events;
+using Aurigraph.Node.Ledger;
 using Aurigraph.Node.Ports;
 using Aurigraph.Units;
 
@@ -11,7 +12,7 @@ namespace Aurigraph.Node.Batching;
 /// <summary>Collects admitted transactions into batches, in one of two modes.</summary>
 /// <remarks>By age, a batch closes at the first of three limits: transactions, bytes, or the age of its first transaction. With a limit on
 /// unfinished batches, a batch closes as soon as fewer than that are unfinished, and takes as many waiting transactions as the limits on
-/// transactions and bytes allow.</remarks>
+/// transactions and bytes allow. In both modes, the records that a batch names have a limit too.</remarks>
 internal sealed class BatchingActor(NodeSettings settings, NodePorts ports, IActorRef origin) : UntypedActor
 {
     private readonly OriginSettings _settings = settings.Origin;
@@ -21,6 +22,9 @@ internal sealed class BatchingActor(NodeSettings settings, NodePorts ports, IAct
 
     // With a limit on unfinished batches: the transactions that are in no batch yet. The mempool bounds them.
     private readonly LinkedList<TransactionGroup> _waiting = new();
+
+    // Null if the application has no records.
+    private readonly BatchRecords? _records = settings.Records.HasRecords ? new(settings) : null;
 
     // The open batch.
     private List<TransactionGroup> _groups = [];
@@ -38,6 +42,9 @@ internal sealed class BatchingActor(NodeSettings settings, NodePorts ports, IAct
 
     /// <summary>Knows which digests all nodes can check; null if the network has no versions.</summary>
     public NetworkAgreement? Agreement { get; init; }
+
+    /// <summary>How far the node's ledger has come; null if that is not known.</summary>
+    public LedgerProgress? Progress { get; init; }
 
     private bool ClosesByAge => _settings.BatchesUnderWay == 0;
 
@@ -108,6 +115,7 @@ internal sealed class BatchingActor(NodeSettings settings, NodePorts ports, IAct
     {
         int byBytes = group.CountWithin(_settings.BatchBytes.Bytes - _bytes, _settings.TransactionBytes);
         int room = Math.Min(_settings.BatchTransactions - _count, Math.Max(byBytes, _count == 0 ? 1 : 0));
+        room = _records?.Take(group, Math.Min(room, group.Count), Progress?.Applied ?? LogIndex.Zero) ?? room;
         if (room == 0)
             return group;
         _groups.Add(group.Take(room));
@@ -166,6 +174,7 @@ internal sealed class BatchingActor(NodeSettings settings, NodePorts ports, IAct
     {
         var batch = new OriginBatch(_groups, _count, _bytes);
         (_groups, _count, _bytes) = ([], 0, 0);
+        _records?.Clear();
         ports.Compute.Run(
             new ComputeJob(ComputeKind.CloseBatch, batch.Count, batch.Bytes, 1, batch.IsMaterialised ? Assembling(batch) : null),
             Self, new BatchDigested(batch, cause, _turns?.Begin() ?? 0));

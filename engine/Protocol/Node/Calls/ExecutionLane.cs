@@ -34,7 +34,7 @@ public sealed class ExecutionLane(IApplication application, AccountSettings acco
     public CallWatch? Watch { get; init; }
 
     /// <summary>The records of the ledger; null if it has none. They must include the keys that <see cref="KeysOf"/> lists.</summary>
-    public IRecordAccess? Records { get; init; }
+    public IRecordAccess? Records { get; init => (field, _values.ReadNow) = (value, value is null ? null : value.ReadNow); }
 
     /// <summary>The thread that uses this lane, numbered from 0.</summary>
     internal int Number { get; init; }
@@ -104,6 +104,7 @@ public sealed class ExecutionLane(IApplication application, AccountSettings acco
             return;
         _outcome = application is Payments ? OutcomeOf(application, transaction)
             : ExecuteOwn(transaction with { LogIndex = _place.Entry });
+        _values.ThrowIfReadFailed();
     }
 
     /// <summary>Writes the accounts and records back if the transaction has succeeded.</summary>

@@ -40,6 +40,9 @@ public sealed class AccountBook : IBalanceAccess
     /// <summary>Number of accounts and initial balance.</summary>
     public AccountSettings Settings { get; private set; }
 
+    /// <summary>The numbers that have changed since the last checkpoint; null if only pages are tracked.</summary>
+    internal ChangedWords? Changed { get; init; }
+
     /// <summary>Number of pages; the last one may be shorter.</summary>
     public int PageCount => _changed.Length;
 
@@ -95,6 +98,8 @@ public sealed class AccountBook : IBalanceAccess
             return status;
         window = window.With(transfer.Nonce);
         (_words[at], _words[at + 1]) = ((long)window.Highest, (long)window.Marks);
+        Changed?.Add(at);
+        Changed?.Add(at + 1);
         return status;
     }
 
@@ -109,7 +114,18 @@ public sealed class AccountBook : IBalanceAccess
     public FrozenAccounts Freeze()
     {
         _words.Freeze();
+        Changed?.Clear();
         return new FrozenAccounts(_words, Settings);
+    }
+
+    /// <summary>Returns the numbers that have changed since the last call or <see cref="Freeze"/>; null if some are not known.</summary>
+    internal AccountAmendment? TakeAmendment()
+    {
+        if (Changed is not { IsComplete: true })
+            return null;
+        AccountAmendment amendment = Changed.With(_words.Current);
+        Changed.Clear();
+        return amendment;
     }
 
     /// <summary>Replaces balances and nonces with stored ones. Not while the book is frozen.</summary>
@@ -232,6 +248,7 @@ public sealed class AccountBook : IBalanceAccess
     {
         Hash = Hash - Fingerprint(account, _words[account]) + Fingerprint(account, balance);
         _words[account] = balance;
+        Changed?.Add(account);
         int page = (int)(account / PageSize);
         if (_changed[page])
             return;

@@ -65,6 +65,15 @@ internal sealed class BalancesInMemory(NodeId self, AccountBook accounts, IState
     }
 
     /// <inheritdoc/>
+    public bool TryAmend(LedgerState state)
+    {
+        if (store.Whole is not { CanAmend: true } whole || accounts.TakeAmendment() is not { } amendment)
+            return false;
+        whole.Amend(state, amendment, ledger, new CheckpointDurable(state));
+        return true;
+    }
+
+    /// <inheritdoc/>
     public void OnCheckpointDurable(BalanceChanges changes)
     {
     }

@@ -32,6 +32,10 @@ internal interface ILedgerBalances
     /// <exception cref="InvariantException">Transfers did not conserve money.</exception>
     void Checkpoint(LedgerState state, long bytes);
 
+    /// <summary>Like <see cref="Checkpoint"/>, but amends the last whole checkpoint with the accounts that have changed. Returns false,
+    /// and does nothing, if that is not possible.</summary>
+    bool TryAmend(LedgerState state) => false;
+
     /// <summary>The checkpoint with these changes is durable.</summary>
     void OnCheckpointDurable(BalanceChanges changes);
 

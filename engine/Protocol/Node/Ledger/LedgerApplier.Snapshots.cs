@@ -82,7 +82,9 @@ internal sealed partial class LedgerApplier
     private void LoadSnapshot(SnapshotDurable kept)
     {
         _waitingSnapshot = null;
-        ports.State.Whole!.Restore(kept.State, ((BalancesInMemory)_balances!).Accounts, owner, kept);
+        AccountBook accounts = ((BalancesInMemory)_balances!).Accounts;
+        accounts.Changed?.Clear();
+        ports.State.Whole!.Restore(kept.State, accounts, owner, kept);
     }
 
     private sealed record SnapshotDurable(LedgerState State, IReadOnlyList<LogEntry> Dropped);

@@ -1,4 +1,5 @@
 using Akka.Actor;
+using Aurigraph.Applications.Records;
 using Aurigraph.Node.Calls;
 using Aurigraph.Node.Events;
 using Aurigraph.Node.Operations;
@@ -55,12 +56,16 @@ internal sealed partial class LedgerApplier(NodeSettings settings, NodePorts por
     // What the probe was told last.
     private bool _stalled;
 
+    /// <summary>Learns how far the ledger has come.</summary>
+    public LedgerProgress Progress { get; init; } = new();
+
     /// <summary>Committed entries after the book's last one. An entry stays first until it is applied.</summary>
     private LedgerBacklog Backlog => field ??= new LedgerBacklog(LookUp, settings.Slowdown)
     {
         GroupTransactionsMax = Math.Min(
             settings.Constants.Of(NodeConstant.LookupGroupTransactions, CommittedStream.GroupTransactionsMax),
-            settings.Records.BatchCallsMax),
+            settings is { Records.HasRecords: true, Mix: { } mix }
+                ? new NamedRecords(settings.Application!, settings.Schedule).CallsPerBatch(mix) : settings.Records.BatchCallsMax),
     };
 
     /// <summary>The hash of all balances and records; null if the node keeps no accounts.</summary>
@@ -87,7 +92,10 @@ internal sealed partial class LedgerApplier(NodeSettings settings, NodePorts por
     {
         if (ports.State.Balances is { } stored)
             return new BalancesOnDisk(settings, stored, owner);
-        var accounts = new AccountBook(settings.Accounts!);
+        var accounts = new AccountBook(settings.Accounts!)
+        {
+            Changed = settings.AmendedWordsMax is { } words ? new ChangedWords(words) : null,
+        };
         if (ports.State.Whole is not null)
             accounts.ReserveForFreezing();
         ports.State.ReadAccounts(accounts);
@@ -395,6 +403,7 @@ internal sealed partial class LedgerApplier(NodeSettings settings, NodePorts por
     private StoreResult? Apply(LogEntry entry)
     {
         bool applied = _book.Apply(entry, out StoreResult? result);
+        Progress.Applied = entry.Index;
         _balances?.CompleteEntry(entry.Index);
         _checkpoints.OnRecordsChanged(_records?.CompleteEntry(entry.Index) ?? (applied ? ModelledRecordBytesOf(entry) : 0));
         if (applied && ValuesHash is { } hash)

@@ -8,7 +8,8 @@ namespace Aurigraph.Node.Ledger;
 
 /// <summary>Counts the changes of the state that are not on disk yet, and writes them in the background: one checkpoint at a time, at most
 /// one per <see cref="NodeSettings.CheckpointInterval"/> unless much has changed. Whole checkpoints use no write buffers: only
-/// the entries that the log must keep and the changed records make them early, or stop applying.</summary>
+/// the entries that the log must keep and the changed records make them early, or stop applying. One that records have made early only
+/// amends the last whole checkpoint, if few accounts have changed.</summary>
 internal sealed class LedgerCheckpoints(NodeSettings settings, NodePorts ports, IActorRef owner)
 {
     /// <summary>A checkpoint is due after this many entries, because the log keeps them in memory until then.</summary>
@@ -33,12 +34,14 @@ internal sealed class LedgerCheckpoints(NodeSettings settings, NodePorts ports, 
 
     /// <summary>Whether the changes since the last checkpoint began take half of the room that changes have until they are
     /// durable.</summary>
-    public bool IsHalfFull => _hasNewMembers || _changedRecordBytes > RecordBytesMax / 2
+    public bool IsHalfFull => _hasNewMembers || AreRecordsDue
         || (settings.WholeCheckpointEntries is { } entries ? _changedEntries >= entries : _changedBytes >= settings.StateBuffer.Bytes / 2);
 
     /// <summary>Whether the next checkpoint should begin.</summary>
     public bool IsDue => ports.Clock.Now - _beganAt >= settings.CheckpointInterval || IsHalfFull
         || (settings.WholeCheckpointEntries is null && _changedEntries >= _entriesMax);
+
+    private bool AreRecordsDue => _changedRecordBytes > RecordBytesMax / 2;
 
     private long RecordBytesMax => Math.Min(settings.StateBuffer.Bytes, RecordLimits.ChangedBytesMax);
 
@@ -70,6 +73,7 @@ internal sealed class LedgerCheckpoints(NodeSettings settings, NodePorts ports, 
     {
         if (_writingBytes > 0 || _changedBytes == 0)
             return;
+        bool mayAmend = AreRecordsDue;
         (_beganAt, _writingBytes, _writingEntries) = (ports.Clock.Now, _changedBytes, _changedEntries);
         (_writingRecords, _writingRecordBytes) = (records, _changedRecordBytes);
         DropChanges();
@@ -77,7 +81,7 @@ internal sealed class LedgerCheckpoints(NodeSettings settings, NodePorts ports, 
         LedgerState state = book.State() with { Records = records?.Totals ?? default };
         if (balances is null)
             ports.State.Checkpoint(state, null, _writingBytes, owner, new CheckpointDurable(state));
-        else
+        else if (!mayAmend || !balances.TryAmend(state))
             balances.Checkpoint(state, _writingBytes);
     }
 

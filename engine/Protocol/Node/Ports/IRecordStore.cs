@@ -16,6 +16,17 @@ public interface IRecordStore
     /// <param name="batches">How many batches name these keys; at least 1.</param>
     void Read(ReadOnlyMemory<string> keys, Memory<byte[]?> values, IActorRef replyTo, object completion, int batches);
 
+    /// <summary>The same within a limit on memory. Records that do not fit get <see cref="LookupRoom.Unread"/> as their value.</summary>
+    void Read(ReadOnlyMemory<string> keys, Memory<byte[]?> values, LookupRoom room, IActorRef replyTo, object completion, int batches) =>
+        Read(keys, values, replyTo, completion, batches);
+
+    /// <summary>Reads a record that a lookup has left unread; null if it does not exist. Only this call blocks on the disk, so only a
+    /// compute job may make it. Thread-safe.</summary>
+    byte[]? ReadNow(string key) => throw new NotSupportedException("This store leaves no record unread.");
+
+    /// <summary>At least which share of their size records take on disk, from 0 to 1, if they are like some bytes of a snapshot.</summary>
+    double StoredShare(ReadOnlySpan<byte> sample) => 1;
+
     /// <summary>Names the changes that the next checkpoint includes. The checkpoint before it must be durable.</summary>
     void Prepare(RecordChanges changes);
 

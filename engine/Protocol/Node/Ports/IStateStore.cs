@@ -26,6 +26,11 @@ public interface IStateStore
     /// <summary>Where the accounts of an incoming snapshot go; null if they stay in memory until it is complete.</summary>
     IAccountStaging? Staging => (IAccountStaging?)Balances ?? Whole;
 
+    /// <summary>About how many bytes of free disk space the store needs for the rest of a snapshot.</summary>
+    /// <param name="accountBytes">The bytes of the snapshot that come before its records and have yet to arrive.</param>
+    /// <param name="recordBytes">The size on disk of the records that have yet to arrive.</param>
+    long RoomFor(long accountBytes, long recordBytes) => 0;
+
     /// <summary>Asks to be told when the disk has taken the parts of a snapshot that have arrived so far.</summary>
     /// <param name="bytes">Size of the latest part. A store that only models accounts writes so many bytes.</param>
     /// <param name="replyTo">Receives the completion.</param>

@@ -7,6 +7,18 @@ namespace Aurigraph.Node.Ports;
 /// messages. After a crash, the store has either the old checkpoint or the new one.</summary>
 public interface IWholeCheckpoints : IAccountStaging
 {
+    /// <summary>Whether there is a checkpoint that <see cref="Amend"/> can change.</summary>
+    bool CanAmend => false;
+
+    /// <summary>Moves the checkpoint on to a later state in the background, and writes only the accounts that have changed. Sends
+    /// <paramref name="completion"/> once that is durable. Only if <see cref="CanAmend"/>.</summary>
+    /// <param name="state">The state to restart from; immutable.</param>
+    /// <param name="accounts">All changes since the last checkpoint.</param>
+    /// <param name="replyTo">Receives the completion.</param>
+    /// <param name="completion">The message to send.</param>
+    void Amend(LedgerState state, AccountAmendment accounts, IActorRef replyTo, object completion) =>
+        throw new NotSupportedException("This store writes only whole checkpoints.");
+
     /// <summary>Replaces the checkpoint in the background. Sends <paramref name="completion"/> once the new one is durable.</summary>
     /// <param name="state">The state to restart from; immutable.</param>
     /// <param name="accounts">The accounts of that state. The store reads them to their end.</param>

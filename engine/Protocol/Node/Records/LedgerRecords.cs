@@ -35,14 +35,22 @@ internal sealed class LedgerRecords(NodeSettings settings, IRecordStore store, R
     /// <summary>The totals of all records, including those on disk.</summary>
     public RecordTotals Totals { get; private set; } = stored;
 
+    private LookupRoom Room =>
+        new(settings.Constants.Of(NodeConstant.LookupRecordBytes, RecordLimits.BatchBytesMax), _limits.ValueBytesMax);
+
     /// <inheritdoc/>
     public byte[]? Get(string key) => _working.At(key).Value;
+
+    /// <inheritdoc/>
+    /// <remarks>The store has the latest value, because a changed record stays in memory until its checkpoint is durable.</remarks>
+    public byte[]? ReadNow(string key) => store.ReadNow(key);
 
     /// <inheritdoc/>
     public void Put(string key, byte[]? value)
     {
         ref CachedRecord held = ref _working.At(key);
-        (RecordTotals before, RecordTotals after) = (RecordTotals.Of(key, held.Value), RecordTotals.Of(key, value));
+        byte[]? old = held.Value == LookupRoom.Unread ? ReadNow(key) : held.Value;
+        (RecordTotals before, RecordTotals after) = (RecordTotals.Of(key, old), RecordTotals.Of(key, value));
         Totals = Totals.Minus(before).Plus(after);
         _changedBytes += _working.IsChangedNow(held) ? after.Bytes - before.Bytes : after.Bytes + RecordLimits.OverheadBytes;
         _working.Set(ref held, key, value);
@@ -62,7 +70,7 @@ internal sealed class LedgerRecords(NodeSettings settings, IRecordStore store, R
         var lookup = new RecordLookup(++_begun, group.Last, [.. named.Distinct(StringComparer.Ordinal).Where(key => !_working.Holds(key))]);
         _lookups.Enqueue(lookup);
         if (lookup.Keys.Length > 0)
-            store.Read(lookup.Keys, lookup.Values, ledger, group, entries.Length);
+            store.Read(lookup.Keys, lookup.Values, Room, ledger, group, entries.Length);
         return lookup.Keys.Length == 0;
     }
 
@@ -87,7 +95,7 @@ internal sealed class LedgerRecords(NodeSettings settings, IRecordStore store, R
     /// <summary>Answers a request at once, or has a <see cref="RecordFetched"/> sent to the ledger.</summary>
     public void Read(ReadRecord request, LogIndex applied)
     {
-        if (_working.TryFind(request.Key, out CachedRecord held))
+        if (_working.TryFind(request.Key, out CachedRecord held) && held.Value != LookupRoom.Unread)
         {
             request.AnswerWith(held.Value, applied);
             return;

@@ -28,6 +28,9 @@ internal sealed class IncomingSnapshot(AccountSettings? accounts, IAccountStagin
     /// <summary>The last index of the snapshot that is being assembled; null if none is.</summary>
     public LogIndex? Index => _mark?.Index;
 
+    /// <summary>The offset at which the records of that snapshot begin; its size if it has no content.</summary>
+    public long RecordsAt => _content.Length > 0 ? _recordsAt : _total;
+
     /// <summary>Bytes of a snapshot that have arrived; 0 for another than the one being assembled.</summary>
     public long ReceivedOf(SnapshotMark mark) => _mark is not null && _mark.Index == mark.Index && _mark.Term == mark.Term ? _received : 0;
 
@@ -71,6 +74,13 @@ internal sealed class IncomingSnapshot(AccountSettings? accounts, IAccountStagin
         _mark = null;
         _received = 0;
         _content = [];
+    }
+
+    /// <summary>The same, and frees the disk space of the records that have arrived.</summary>
+    public void Abandon()
+    {
+        records?.Stage(0, default);
+        Clear();
     }
 
     private static RestoreState Restored((LedgerState State, AccountBook Accounts) read, long bytes) =>

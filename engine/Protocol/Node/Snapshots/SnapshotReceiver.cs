@@ -7,8 +7,8 @@ using Aurigraph.Units;
 
 namespace Aurigraph.Node.Snapshots;
 
-/// <summary>Takes in the chunks of a snapshot and confirms each one when the disk has taken it. A sender leaves only a few chunks
-/// unconfirmed, so it goes at the pace of this node's disk, and no more than those wait in memory.</summary>
+/// <summary>Takes in the chunks of a snapshot and confirms each one when the disk has taken it. A sender leaves only a window of
+/// chunks unconfirmed, so it goes at the pace of this node's disk, and no more than those wait in memory.</summary>
 /// <param name="snapshot">Assembles the chunks.</param>
 /// <param name="store">The store that stages them; null on a node that keeps no accounts, and so drops them.</param>
 /// <param name="link">Sends the answers.</param>
@@ -23,11 +23,14 @@ internal sealed class SnapshotReceiver(IncomingSnapshot snapshot, IStateStore? s
 
     private int _silentChecks;
 
-    /// <summary>Size of the largest chunk in bytes.</summary>
-    public long PartBytesMax { get; init; } = SnapshotPart.BytesMax;
+    /// <summary>The most bytes that a sender leaves unconfirmed.</summary>
+    public long WindowBytes { get; init; } = SnapshotPart.WindowBytes;
+
+    /// <summary>Checks that a snapshot fits onto the disk; null if this node stores none of it.</summary>
+    public SnapshotRoom? Room { get; init; }
 
     /// <summary>One sender stays below this. Senders that give up on a hanging disk and start over would not.</summary>
-    private long WaitingBytesMax => 2 * SnapshotPart.WindowParts * PartBytesMax;
+    private long WaitingBytesMax => 2 * WindowBytes;
 
     /// <summary>Takes in a chunk. Returns the state to restore if it was the last one, otherwise null.</summary>
     /// <exception cref="FormatException">The chunks do not form a valid state.</exception>
@@ -35,6 +38,9 @@ internal sealed class SnapshotReceiver(IncomingSnapshot snapshot, IStateStore? s
     {
         _silentChecks = 0;
         long before = snapshot.ReceivedOf(chunk.Mark);
+        // Without an answer, the sender gives up, and tries again later.
+        if (before == 0 && Room?.MayBegin(chunk) == false)
+            return null;
         long received = _waitingBytes < WaitingBytesMax ? snapshot.Take(chunk).Received : before;
         if (received >= chunk.Total)
         {
@@ -43,6 +49,11 @@ internal sealed class SnapshotReceiver(IncomingSnapshot snapshot, IStateStore? s
             return snapshot.Complete(chunk);
         }
         long fresh = received - before;
+        if (fresh > 0 && Room?.HoldsRest(chunk, snapshot.RecordsAt) == false)
+        {
+            snapshot.Abandon();
+            return null;
+        }
         var staged = new Continuation(() => OnStaged(from, chunk.Mark, received, fresh));
         if (fresh > 0 && store is not null && store.AwaitStaged(fresh, owner, staged))
             _waitingBytes += fresh;

@@ -41,6 +41,8 @@ internal sealed class StateTransfer
         _courier = new SnapshotCourier<SnapshotSource>(settings.Replica.SnapshotRate, SendPart, OnEnded, settings.Slowdown)
         {
             FrameRoom = settings.Frames.SnapshotBytes,
+            WindowOf = settings.SnapshotWindowBytes,
+            Budget = settings.Replica.StreamBudget.Bytes,
             PartBytesMax = settings.SnapshotPartBytes,
         };
         _catchUps = new CatchUpClaims(settings.Constants.Of(NodeConstant.CatchUpPatienceMs, LogClaim.Patience) * settings.Slowdown);
@@ -48,7 +50,8 @@ internal sealed class StateTransfer
         var snapshot = new IncomingSnapshot(settings.Accounts, ports.State.Staging, ports.State.Records);
         _incoming = new SnapshotReceiver(snapshot, ports.State, link, _self)
         {
-            PartBytesMax = settings.SnapshotPartBytes,
+            WindowBytes = settings.SnapshotWindowBytes(settings.Self),
+            Room = new SnapshotRoom(settings.Self, ports),
         };
         _sharers = settings.KeepsAccounts && ports.State is { Staging: null, Records: null } ? [] : null;
         _scheduler = context.System.Scheduler;

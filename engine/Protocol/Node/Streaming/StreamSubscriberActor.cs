@@ -43,13 +43,14 @@ internal sealed class StreamSubscriberActor : UntypedActor
         (_settings, _ports, _link) = (settings, ports, link);
         _applied = ports.State.Recover()?.Applied ?? LogIndex.Zero;
         _subscription = new Subscription(settings, ports.Clock, link, _applied);
-        _ledger = new LedgerApplier(settings, ports, Self);
+        _ledger = new LedgerApplier(settings, ports, Self) { Progress = link.Progress };
         _relay = settings.Children.Count > 0 ? new StreamRelay(settings, ports, link, _applied) : null;
         _snapshot = new SnapshotReceiver(
             new IncomingSnapshot(settings.Accounts, settings.KeepsAccounts ? ports.State.Staging : new NoAccounts(), ports.State.Records),
             settings.Executes ? ports.State : null, link, Self)
         {
-            PartBytesMax = settings.SnapshotPartBytes,
+            WindowBytes = settings.SnapshotWindowBytes(settings.Self),
+            Room = settings.Executes ? new SnapshotRoom(settings.Self, ports) : null,
         };
         _backlog = new StreamWindow(new ByteCount(settings.StreamWindow.Bytes / CommittedStream.CreditsPerWindow));
         _partBytes = settings.StreamPartOf(settings.Self).Bytes;

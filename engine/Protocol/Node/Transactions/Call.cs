@@ -34,6 +34,16 @@ public static class Call
     /// <summary>Whether the start of a transaction has the mark of a call.</summary>
     public static bool IsMarked(in Transfer head) => ((head.To >> 32) & ~WithKeys) == Mark;
 
+    /// <summary>The number of keys that a transaction names. It must be a plain transfer, or a call that can be read.</summary>
+    internal static int KeysIn(ReadOnlySpan<byte> transaction)
+    {
+        if (!HasKeys(transaction))
+            return 0;
+        int accounts = BinaryPrimitives.ReadUInt16LittleEndian(transaction[WritesAt..])
+            + BinaryPrimitives.ReadUInt16LittleEndian(transaction[ReadsAt..]);
+        return CallKeys.Count(transaction, CallLimits.SizeOf(accounts, dataBytes: 0));
+    }
+
     /// <summary>The kind of a call.</summary>
     public static byte KindOf(ReadOnlySpan<byte> call) => call[KindAt];
 

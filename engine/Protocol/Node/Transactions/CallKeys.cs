@@ -24,6 +24,16 @@ internal static class CallKeys
         return TryRead(call, ref at, out writes) && TryRead(call, ref at, out reads) && writes.Length + reads.Length > 0;
     }
 
+    /// <summary>Counts the keys in both lists, which begin at a place in a call, without decoding them.</summary>
+    public static int Count(ReadOnlySpan<byte> call, int at)
+    {
+        TryReadLength(call, ref at, out int writes);
+        for (int left = writes; left > 0 && TryReadLength(call, ref at, out int length); left--)
+            at += length;
+        TryReadLength(call, ref at, out int reads);
+        return writes + reads;
+    }
+
     /// <summary>Returns the bytes after the list.</summary>
     private static Span<byte> Write(Span<byte> bytes, ReadOnlySpan<string> keys)
     {
@@ -56,7 +66,7 @@ internal static class CallKeys
 
     private static bool TryReadLength(ReadOnlySpan<byte> call, ref int at, out int length)
     {
-        bool isThere = BinaryPrimitives.TryReadUInt16LittleEndian(call[at..], out ushort found);
+        bool isThere = BinaryPrimitives.TryReadUInt16LittleEndian(call[Math.Min(at, call.Length)..], out ushort found);
         (length, at) = (found, isThere ? at + sizeof(ushort) : at);
         return isThere;
     }

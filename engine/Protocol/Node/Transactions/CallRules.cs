@@ -49,6 +49,8 @@ public sealed record CallRules(long Accounts, int SignatureBytes, int BytesMax)
                 : ($"the code has {call.Data.Length} bytes", $"at least 1 byte and at most {CodeBytesMax}");
         if (call.Kind >= Kinds)
             return ($"this node knows no calls of kind {call.Kind}", "a kind of the `workload.mix` or the `application` of its scenario");
+        if (Application is RecordStandIns standIns && standIns.Exceeds(call))
+            return ("the call asks for too large values", "at most the `records.size` of its kind in this node's `workload.mix`");
         return Application is null or RecordStandIns && Payments.CpuNsOf(call) > CpuNsMax
             ? ("the call asks for too much CPU time", $"at most {CpuNsMax} ns, the largest `cpu` in this node's `workload.mix`") : null;
     }

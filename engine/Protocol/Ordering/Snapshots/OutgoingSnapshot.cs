@@ -4,6 +4,8 @@ namespace Aurigraph.Ordering.Snapshots;
 
 /// <summary>Decides when to send which bytes of a snapshot to one node, with a limited number unanswered and at a limited rate. Resumes
 /// after an interruption and gives up when nothing arrives any more.</summary>
+/// <remarks>The window begins with a few parts, grows by what is confirmed, and begins again after a time-out. So a slow link or a hanging
+/// disk does not get a whole window of repetitions every time.</remarks>
 /// <param name="total">Size of the snapshot in bytes.</param>
 /// <param name="rate">The maximum rate, in bytes per second.</param>
 /// <param name="slowdown">The factor of a scale model.</param>
@@ -16,9 +18,13 @@ internal sealed class OutgoingSnapshot(
 
     // At a low rate, a part leaves every two seconds, so that neither side takes the other for dead.
     private readonly long _partBytes = (long)Math.Clamp(2 * rate * slowdown, 1, Math.Min(partBytesMax, room));
-    private readonly long _windowBytes = SnapshotPart.WindowParts * partBytesMax;
+    private readonly long _windowBytesMin = SnapshotPart.WindowParts * partBytesMax;
+
+    // A part may make up for so much lateness of the timer and the disk. Otherwise their delays would add up, and lower the rate.
+    private readonly Duration _latenessMax = Duration.FromMilliseconds(50) * slowdown;
     private readonly Duration _retryAfter = Duration.FromMilliseconds(500) * slowdown;
     private long _sent;
+    private long _confirmedInARow;
 
     // The part being read from disk; null when none is.
     private SnapshotPart? _reading;
@@ -39,13 +45,16 @@ internal sealed class OutgoingSnapshot(
     public bool HasFailed => _unanswered > UnansweredMax || _retryAfter * _retries > LogClaim.Patience * slowdown;
 
     /// <summary>Returns the next part to send now, or null.</summary>
-    public SnapshotPart? Next(VirtualTime now)
+    /// <param name="now">The current time.</param>
+    /// <param name="windowBytesMax">The most bytes that may be unanswered. A few parts always may.</param>
+    public SnapshotPart? Next(VirtualTime now, long windowBytesMax = 0)
     {
         if (_reading is not null)
             return null;
         if (_progressAt == VirtualTime.Zero)
-            _progressAt = now;
-        bool mayGo = now >= _nextAt && _sent < total && (_sent == Received || _sent - Received < _windowBytes);
+            _progressAt = _nextAt = now;
+        long window = Math.Max(_windowBytesMin, Math.Min(_windowBytesMin + _confirmedInARow, windowBytesMax));
+        bool mayGo = now >= _nextAt && _sent < total && (_sent == Received || _sent - Received < window);
         return mayGo ? new SnapshotPart(_sent, Math.Min(_partBytes, total - _sent), total) : null;
     }
 
@@ -65,7 +74,7 @@ internal sealed class OutgoingSnapshot(
     public void Sent(SnapshotPart part, VirtualTime now)
     {
         _sent = part.Offset + part.Length;
-        _nextAt = VirtualTime.Max(_nextAt, now) + Duration.FromSeconds((double)part.Length / rate);
+        _nextAt = VirtualTime.Max(_nextAt, now - _latenessMax) + Duration.FromSeconds((double)part.Length / rate);
     }
 
     /// <summary>Records how much the receiver has. This can be less than before if it started over.</summary>
@@ -73,7 +82,7 @@ internal sealed class OutgoingSnapshot(
     {
         _unanswered = 0;
         if (received > Received)
-            _retries = 0;
+            (_retries, _confirmedInARow) = (0, _confirmedInARow + received - Received);
         if (received != Received)
             _progressAt = now;
         Received = received;
@@ -88,7 +97,7 @@ internal sealed class OutgoingSnapshot(
         _progressAt = now;
         _retries++;
         _unanswered++;
-        _sent = Received;
+        (_sent, _confirmedInARow) = (Received, 0);
     }
 
     /// <summary>How long to wait before the next check.</summary>

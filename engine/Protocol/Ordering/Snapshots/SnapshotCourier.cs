@@ -25,6 +25,12 @@ public sealed class SnapshotCourier<TState>(
     /// <summary>Size of the largest part in bytes; positive.</summary>
     public long PartBytesMax { get; init; } = SnapshotPart.BytesMax;
 
+    /// <summary>The most bytes that a receiver takes without having answered. A few parts are always allowed.</summary>
+    public Func<NodeId, long> WindowOf { get; init; } = _ => 0;
+
+    /// <summary>The bytes that the windows of all receivers share equally.</summary>
+    public long Budget { get; init; } = long.MaxValue;
+
     /// <summary>The states that are on their way.</summary>
     public IEnumerable<TState> States => _deliveries.Values.Select(d => d.State);
 
@@ -107,7 +113,8 @@ public sealed class SnapshotCourier<TState>(
 
     private void Send(NodeId node, Delivery delivery, VirtualTime now)
     {
-        while (delivery.Bytes.Next(now) is { } part)
+        long window = Math.Min(WindowOf(node), Budget / Math.Max(1, _deliveries.Count));
+        while (delivery.Bytes.Next(now, window) is { } part)
         {
             PartOutcome outcome = send(node, delivery.State, part);
             if (outcome == PartOutcome.Sent)

@@ -9,7 +9,7 @@ public readonly record struct SnapshotPart(long Offset, long Length, long Total)
     /// <summary>Size of the largest part.</summary>
     public const long BytesMax = 256_000;
 
-    /// <summary>Most bytes of a snapshot that are sent and not confirmed.</summary>
+    /// <summary>The bytes of a snapshot that may always be sent and not confirmed.</summary>
     public const long WindowBytes = WindowParts * BytesMax;
 
     /// <summary>The same in parts of the largest size.</summary>

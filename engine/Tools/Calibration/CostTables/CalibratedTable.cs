@@ -43,7 +43,8 @@ public static class CalibratedTable
             [
                 .. reference.Costs.Select(cost => result.Costs.FirstOrDefault(m => m.Key == cost.Key) is { } measured
                     ? Statement(measured) : Unmeasured(cost)),
-                .. result.Costs.Where(m => m.Key == VerifyGroupSpeedupProbe.Name).Select(Statement), // The reference table has none.
+                // The reference table has neither.
+                .. result.Costs.Where(m => m.Key is VerifyGroupSpeedupProbe.Name or StoreRecordSpeedupProbe.Name).Select(Statement),
             ],
         };
     }

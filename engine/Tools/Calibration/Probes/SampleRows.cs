@@ -16,10 +16,11 @@ internal static class SampleRows
     /// <param name="from">The number of the first account.</param>
     /// <param name="count">How many accounts.</param>
     /// <param name="every">Distance between their numbers; 1 for consecutive accounts.</param>
-    public static void Write(RocksDatabase database, long from, int count, int every = 1)
+    /// <param name="rowBytes">The size of a row with its key.</param>
+    public static void Write(RocksDatabase database, long from, int count, int every = 1, int rowBytes = AccountBytes)
     {
         byte[] key = new byte[AccountKey.Size];
-        byte[] row = new byte[AccountBytes - AccountKey.Size];
+        byte[] row = new byte[rowBytes - AccountKey.Size];
         for (int i = 0; i < count; i++)
         {
             long account = from + ((long)i * every);

@@ -13,15 +13,18 @@ internal sealed class StoreMergePerByteProbe : ICostProbe
 
     private readonly ProbeFolder _folder;
     private readonly RocksDatabase _database;
+    private readonly int _rowBytes;
     private int _first;
 
-    /// <summary>Creates a store that contains each account once.</summary>
+    /// <summary>Creates a store that contains each row once.</summary>
+    /// <param name="folder">The folder in which the store is created.</param>
+    /// <param name="rowBytes">The size of a row with its key. The store has the same size with any rows.</param>
     /// <exception cref="IOException">The folder cannot be written.</exception>
-    public StoreMergePerByteProbe(string folder)
+    public StoreMergePerByteProbe(string folder, int rowBytes = SampleRows.AccountBytes)
     {
-        _folder = new ProbeFolder(folder, "state-merged");
+        (_folder, _rowBytes) = (new ProbeFolder(folder, $"state-merged-{rowBytes}"), rowBytes);
         _database = RocksDatabase.Open(_folder.Path, SampleStore.Settings);
-        SampleRows.Write(_database, 0, Accounts);
+        SampleRows.Write(_database, 0, Rows, rowBytes: rowBytes);
         _database.Merge();
     }
 
@@ -35,15 +38,17 @@ internal sealed class StoreMergePerByteProbe : ICostProbe
     /// <summary>Not covered: compactions of large files, which have relatively less overhead.</summary>
     public double Substitute => 0.2;
 
+    private int Rows => Accounts * SampleRows.AccountBytes / _rowBytes;
+
     /// <inheritdoc/>
     public double Sample()
     {
-        SampleRows.Write(_database, _first, Accounts / Every, Every);
+        SampleRows.Write(_database, _first, Rows / Every, Every, _rowBytes);
         _first = (_first + 1) % Every;
         _database.Flush();
         TimeSpan start = Environment.CpuUsage.TotalTime;
         _database.Merge();
-        return (Environment.CpuUsage.TotalTime - start).TotalNanoseconds / (Accounts * (double)SampleRows.AccountBytes);
+        return (Environment.CpuUsage.TotalTime - start).TotalNanoseconds / (Rows * (double)_rowBytes);
     }
 
     /// <inheritdoc/>

@@ -39,6 +39,7 @@ internal static class DrawnConstants
             RowCommitBytes or LogBufferBytes or ScanBufferBytes => [37, 101, 1_009],
             StateBufferBytes => [2_000, 20_000],
             StreamWindowBytes => [20 * (one + 100), 100 * (one + 100)],
+            LookupRecordBytes => [1, 500],
             LogBlockBytes => [8, 512],
             RewriteBytes => [4_096, 8_192],
             CheckpointIntervalMs => [50, 50, 200],

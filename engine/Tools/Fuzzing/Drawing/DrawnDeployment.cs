@@ -121,7 +121,7 @@ internal sealed class DrawnDeployment
         return experiment with { Deployment = experiment.Deployment with { Containers = containers } };
     }
 
-    /// <summary>Room for the state, and for all that clients may submit.</summary>
+    /// <summary>Room for the state and a snapshot of it, and for all that clients may submit.</summary>
     private ByteCount DiskNeeded(ExperimentDefinition experiment, Container container)
     {
         const double ChanceFactor = 2, NewRecordBytesMax = 20_000;
@@ -130,9 +130,9 @@ internal sealed class DrawnDeployment
         double submitted = transactions * experiment.TransactionBytes;
         double log = DiskFootprint.Segments(0, container.Role == NodeRole.Validator ? submitted : 0);
         double archive = DiskFootprint.Archives(container) ? DiskFootprint.Segments(0, submitted) : 0;
-        double ofNode = log + archive + DiskFootprint.SegmentBytes + DiskFootprint.State(experiment, container, existing: 1);
         double records = _outline.NeedsDatabase ? transactions * NewRecordBytesMax : 0;
-        return new ByteCount((long)(ofNode + records) * container.Nodes.Count);
+        double state = DiskFootprint.State(experiment, container, existing: 1) + records;
+        return new ByteCount((long)(log + archive + DiskFootprint.SegmentBytes + (2 * state)) * container.Nodes.Count);
     }
 
     private static Container ContainerOf(ExperimentDefinition experiment, NodeRole role) =>

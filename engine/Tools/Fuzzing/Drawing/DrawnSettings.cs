@@ -208,6 +208,7 @@ internal sealed class DrawnSettings(Swarm swarm, Outline outline)
         swarm.Sometimes("storage.writeBuffers", 1, 4);
         swarm.Sometimes("storage.compression", "none");
         swarm.Sometimes("storage.bloomFilterBits", 0, 20);
+        swarm.Sometimes("storage.mergeThreads", 1, 3);
         swarm.Sometimes("storage.writeAmplification", 1, 30);
         Accounts(AreNoncesOrdered);
     }

@@ -92,7 +92,8 @@ public sealed class WindowRecorder(ExperimentDefinition experiment, EventFilter 
     {
         FaultBegan or FaultEnded or NodeDied or NodeFailed or Restarted => EventKind.Faults,
         LeaderChanged or Voted or ProtocolNoted => EventKind.Elections,
-        ConfigurationAdopted or DiskGenerationBegan or MembershipStatusChanged or SnapshotSent or SnapshotRestored => EventKind.Members,
+        ConfigurationAdopted or DiskGenerationBegan or MembershipStatusChanged or SnapshotSent or SnapshotLacksRoom
+            or SnapshotRestored => EventKind.Members,
         MessageSent or MessageReceived => EventKind.Messages,
         Submitted or Admitted or Rejected or BatchClosed or BatchFinal or BodyDurable or BodyDropped or WindowBlocked => EventKind.Batches,
         _ => EventKind.Entries,

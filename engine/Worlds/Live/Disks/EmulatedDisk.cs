@@ -53,8 +53,9 @@ internal sealed partial class EmulatedDisk(DiskSchedule schedule) : IEmulatedDis
         // LevelDB counts no blocks, and reads through the page cache.
         long ofKernel = ThisThread.TakeReadBytes();
         long blocks = (cost.DataBlocks + cost.OtherBlocks) ?? (ofKernel / PageBytes);
+        // RocksDB's own count leaves out what it reads to open a file.
         if (blocks > 0 && schedule.IsOn)
-            Await(schedule.ReadBlocks(ThisThread.ReadBegan, blocks, cost.Bytes ?? ofKernel));
+            Await(schedule.ReadBlocks(ThisThread.ReadBegan, blocks, Math.Max(cost.Bytes ?? 0, ofKernel)));
     }
 
     /// <inheritdoc/>

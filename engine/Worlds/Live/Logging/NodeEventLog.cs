@@ -28,6 +28,9 @@ internal sealed class NodeEventLog(ILogger log, TimeProvider time) : INodeProbe
             case ApplyStalled { IsStalled: var isStalled }:
                 WriteRarely(isStalled ? LogLevel.Warning : LogLevel.Information, nodeEvent, kind: nodeEvent.Text);
                 break;
+            case SnapshotLacksRoom:
+                WriteRarely(LogLevel.Warning, nodeEvent, kind: nameof(SnapshotLacksRoom));
+                break;
             case ProtocolNoted { What: var what }:
                 WriteRarely(LogLevel.Information, nodeEvent, kind: WithoutNumbers(what));
                 break;

@@ -1,6 +1,7 @@
 using System.Net;
 using Akka.Dispatch;
 using Aurigraph.Experiment;
+using Aurigraph.Live.Logging;
 using Aurigraph.Live.Network;
 using Aurigraph.Live.Network.Packing;
 using Aurigraph.Live.Network.Shaping;
@@ -68,6 +69,16 @@ internal sealed partial class LiveNode
             WriteBuffer = new ByteCount((long)(ProcessBudget.WriteBufferOf(experiment, container).Bytes * share)),
         };
         return LedgerSetup.StorageOf(experiment, fitted, settings) with { Disk = _faults?.Disk, Ledger = FolderSettings.Of(experiment) };
+    }
+
+    private NodeStorage OpenWithinFileLimit(Container container, NodeStorageSettings wanted)
+    {
+        int stores = container.Nodes.Count / container.Processes;
+        NodeStorageSettings granted = TableFiles.Within(wanted, NodeResources.LimitOfDescriptors(), stores);
+        NodeStorage storage = OpenStorage(granted);
+        if (TableFiles.Shortage(_options.DataFolder(Id), wanted.State.OpenFiles, granted.State.OpenFiles) is { } shortage)
+            _log.Warn(shortage);
+        return storage;
     }
 
     /// <summary>A peer that lags may ask for any body in the log. Sending one that fits into no frame would stop this node then.</summary>

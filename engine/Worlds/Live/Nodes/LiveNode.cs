@@ -167,7 +167,7 @@ internal sealed partial class LiveNode : IAsyncDisposable
         // The journal closes last: the stores write to it until they have closed.
         MappedJournal? file = _options.JournalFolder is { } folderOf ? _opened.Add(new MappedJournal(folderOf(Id))) : null;
         BodyPool? bodies = PoolOf(experiment, container);
-        NodeStorage storage = OpenStorage(StorageSettingsOf(container, settings) with { Bodies = bodies });
+        NodeStorage storage = OpenWithinFileLimit(container, StorageSettingsOf(container, settings) with { Bodies = bodies });
         // Read the clock after opening the folder: a start time before its creation would look as if the clock had been set back.
         settings = settings with { StartedAt = TimeProvider.System.GetUtcNow().ToUnixTimeMilliseconds() };
         RequireFramesForLog(storage.Log, settings.Frames);

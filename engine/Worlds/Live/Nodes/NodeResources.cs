@@ -43,12 +43,19 @@ public sealed partial record NodeResources
         }
     }
 
-    private static unsafe NodeResources OfProcess()
+    /// <inheritdoc cref="DescriptorLimit"/>
+    internal static unsafe long? LimitOfDescriptors()
+    {
+        nuint* limits = stackalloc nuint[2];
+        return OperatingSystem.IsLinux() && GetLimit(OpenFilesResource, limits) == 0 && limits[0] != nuint.MaxValue
+            ? (long)limits[0] : null;
+    }
+
+    private static NodeResources OfProcess()
     {
         if (!OperatingSystem.IsLinux())
             return new NodeResources { ContainerMemoryBytes = ProcessMemory.Counted };
-        nuint* limits = stackalloc nuint[2];
-        long? limit = GetLimit(OpenFilesResource, limits) == 0 && limits[0] != nuint.MaxValue ? (long)limits[0] : null;
+        long? limit = LimitOfDescriptors();
         try
         {
             return new NodeResources

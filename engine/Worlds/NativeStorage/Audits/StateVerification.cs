@@ -81,7 +81,7 @@ internal static class StateVerification
         LedgerState? state = DatabaseStateStore.Recover(database, folder);
         accounts = accounts with { SetUpGain = GainMark.In(database, folder) ?? accounts.SetUpGain };
         string? balances = WholeMark.In(database, folder) is { } mark
-            ? ReadWhole(mark, folder, accounts)
+            ? ReadWhole(database, mark, folder, accounts)
             : ReadRows(database, folder, accounts) ?? ReadPages(database, folder, accounts);
         if (state is null)
             return balances is null ? (LedgerState.Empty, "no checkpoint yet") : throw Damaged(folder, "it has accounts, but no state");
@@ -104,12 +104,12 @@ internal static class StateVerification
         return (audit with { Accounts = accounts }).Error is { } error ? throw Damaged(folder, error) : AddUp(audit.Hash);
     }
 
-    private static string ReadWhole(WholeMark mark, string folder, AccountSettings accounts)
+    private static string ReadWhole(IKeyValueReader database, WholeMark mark, string folder, AccountSettings accounts)
     {
         RequireSame(mark.Accounts, accounts, folder);
         var sum = new BalanceSum(accounts);
         StorePath place = LocalMachine.At(folder);
-        using var file = new AccountFile(place, mark);
+        using var file = new AccountFile(place, mark, database);
         file.Visit(sum.Add);
         return sum.Checked(mark.PathIn(place));
     }

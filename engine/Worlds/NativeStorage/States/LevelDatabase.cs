@@ -20,13 +20,14 @@ internal sealed class LevelDatabase : IKeyValueDatabase
     private readonly nint _unsynced;
     private readonly nint _batch;
     private readonly nint _database;
+    private readonly bool _isCompressed;
     private long _stagedBytes;
     private bool _hasUnsyncedWrites;
     private bool _closed;
 
     private LevelDatabase(string folder, StateStoreSettings settings)
     {
-        _folder = folder;
+        (_folder, _isCompressed) = (folder, settings.IsCompressed);
         _options = LevelDbLibrary.CreateOptions();
         _cache = LevelDbLibrary.CreateCache((nuint)settings.Cache.Bytes);
         _filter = settings.BloomFilterBits > 0 ? LevelDbLibrary.CreateBloomFilter(settings.BloomFilterBits) : 0;
@@ -35,6 +36,7 @@ internal sealed class LevelDatabase : IKeyValueDatabase
         // LevelDB always has two write buffers, so they share the total size.
         LevelDbLibrary.SetWriteBufferSize(_options, (nuint)(settings.WriteBuffer.Bytes * settings.WriteBuffers / 2));
         LevelDbLibrary.SetCache(_options, _cache);
+        LevelDbLibrary.SetOpenFiles(_options, settings.OpenFiles);
         if (_filter != 0)
             LevelDbLibrary.SetFilterPolicy(_options, _filter);
         LevelDbLibrary.SetCompression(_options, settings.IsCompressed ? 1 : 0);
@@ -82,6 +84,9 @@ internal sealed class LevelDatabase : IKeyValueDatabase
         }
         return default;
     }
+
+    /// <inheritdoc/>
+    public double StoredShare(ReadOnlySpan<byte> sample) => _isCompressed ? CompressionBound.ShareOf(sample) : 1;
 
     /// <inheritdoc/>
     public IKeyValueImage TakeImage() => new LevelImage(this);

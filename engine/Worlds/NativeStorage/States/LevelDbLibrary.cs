@@ -46,6 +46,9 @@ public static partial class LevelDbLibrary
     [LibraryImport(Name, EntryPoint = "leveldb_options_set_write_buffer_size")]
     internal static partial void SetWriteBufferSize(nint options, nuint bytes);
 
+    [LibraryImport(Name, EntryPoint = "leveldb_options_set_max_open_files")]
+    internal static partial void SetOpenFiles(nint options, int files);
+
     [LibraryImport(Name, EntryPoint = "leveldb_options_set_cache")]
     internal static partial void SetCache(nint options, nint cache);
 

@@ -10,13 +10,18 @@ internal sealed class RocksDatabase : IKeyValueDatabase
     private readonly RocksTables _tables;
     private readonly nint _writeOptions = RocksLibrary.CreateWriteOptions();
     private readonly Lock _closing = new();
+    private readonly bool _isCompressed;
     private nint _batch = RocksLibrary.CreateBatch();
+
+    // The size of the last write, and of the largest one that the present batch has held.
+    private long _lastBytes;
+    private long _batchBytes;
     private bool _isEmpty;
     private bool _closed;
 
     private RocksDatabase(string folder, nint database, StateStoreSettings settings, RocksOptions options, bool isEmpty)
     {
-        (_folder, _database, _options, _isEmpty) = (folder, database, options, isEmpty);
+        (_folder, _database, _options, _isEmpty, _isCompressed) = (folder, database, options, isEmpty, settings.IsCompressed);
         _reads = new RocksReads(folder, database, isSnapshot: false);
         _tables = new RocksTables(folder, database, settings, options);
     }
@@ -64,6 +69,9 @@ internal sealed class RocksDatabase : IKeyValueDatabase
     public long? ReadCachedNumber(ReadOnlySpan<byte> key, long absent) => _reads.ReadCachedNumber(key, absent);
 
     /// <inheritdoc/>
+    public double StoredShare(ReadOnlySpan<byte> sample) => _isCompressed ? CompressionBound.ShareOf(sample) : 1;
+
+    /// <inheritdoc/>
     public IKeyValueImage TakeImage() => new RocksReads(_folder, _database, isSnapshot: true);
 
     /// <inheritdoc/>
@@ -89,6 +97,10 @@ internal sealed class RocksDatabase : IKeyValueDatabase
     {
         Clear(from, until);
         Commit(isSynced: false);
+        // Only a compaction frees the disk space, and without further writes none would come.
+        Flush();
+        RocksLibrary.SuggestCompaction(_database, from, (nuint)from.Length, until, (nuint)until.Length, out nint error);
+        RocksLibrary.Check(error);
     }
 
     /// <inheritdoc/>
@@ -99,9 +111,7 @@ internal sealed class RocksDatabase : IKeyValueDatabase
         RocksLibrary.SetSync(_writeOptions, isSynced ? (byte)1 : (byte)0);
         RocksLibrary.Write(_database, _writeOptions, _batch, out nint error);
         RocksLibrary.Check(error);
-        // A cleared batch would keep the memory of the largest write.
-        RocksLibrary.DestroyBatch(_batch);
-        _batch = RocksLibrary.CreateBatch();
+        EmptyBatch((long)bytes);
         return (long)bytes;
     }
 
@@ -149,6 +159,21 @@ internal sealed class RocksDatabase : IKeyValueDatabase
         RocksLibrary.DestroyWriteOptions(_writeOptions);
         RocksLibrary.Close(_database);
         _options.Dispose();
+    }
+
+    /// <summary>A cleared batch keeps the memory of its largest write. That saves copying and page faults while writes stay large.
+    /// Otherwise the batch is replaced.</summary>
+    private void EmptyBatch(long bytes)
+    {
+        bool staysLarge = bytes <= 2 * _lastBytes && _batchBytes <= 2 * bytes;
+        (_lastBytes, _batchBytes) = (bytes, staysLarge ? Math.Max(_batchBytes, bytes) : 0);
+        if (staysLarge)
+        {
+            RocksLibrary.ClearBatch(_batch);
+            return;
+        }
+        RocksLibrary.DestroyBatch(_batch);
+        _batch = RocksLibrary.CreateBatch();
     }
 
     /// <summary>Opens a database, which then owns the options.</summary>

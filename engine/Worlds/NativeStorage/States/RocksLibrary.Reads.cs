@@ -17,6 +17,9 @@ internal static unsafe partial class RocksLibrary
     [LibraryImport(Name, EntryPoint = "rocksdb_readoptions_set_fill_cache")]
     internal static partial void SetFillCache(nint options, byte value);
 
+    [LibraryImport(Name, EntryPoint = "rocksdb_readoptions_set_readahead_size")]
+    internal static partial void SetReadAhead(nint options, nuint bytes);
+
     [LibraryImport(Name, EntryPoint = "rocksdb_readoptions_set_read_tier")]
     internal static partial void SetReadTier(nint options, int tier);
 

@@ -20,6 +20,9 @@ internal static unsafe partial class RocksLibrary
     [LibraryImport(Name, EntryPoint = "rocksdb_writebatch_destroy")]
     internal static partial void DestroyBatch(nint batch);
 
+    [LibraryImport(Name, EntryPoint = "rocksdb_writebatch_clear")]
+    internal static partial void ClearBatch(nint batch);
+
     [LibraryImport(Name, EntryPoint = "rocksdb_writebatch_put")]
     internal static partial void Put(nint batch, ReadOnlySpan<byte> key, nuint keyLength, ReadOnlySpan<byte> value, nuint valueLength);
 
@@ -47,6 +50,10 @@ internal static unsafe partial class RocksLibrary
 
     [LibraryImport(Name, EntryPoint = "rocksdb_compact_range")]
     internal static partial void Compact(nint database, nint from, nuint fromLength, nint until, nuint untilLength);
+
+    [LibraryImport(Name, EntryPoint = "rocksdb_suggest_compact_range")]
+    internal static partial void SuggestCompaction(
+        nint database, ReadOnlySpan<byte> from, nuint fromLength, ReadOnlySpan<byte> until, nuint untilLength, out nint error);
 
     [LibraryImport(Name, EntryPoint = "rocksdb_envoptions_create")]
     internal static partial nint CreateFileOptions();

@@ -8,14 +8,24 @@ namespace Aurigraph.Storage.States;
 /// every lookup.</para>
 /// <para>Reads: a lookup that misses the cache reads one small block with direct I/O, without read-ahead. The page cache would only hold
 /// the same blocks a second time.</para>
-/// <para>Writes: files are written back while they grow, since dirty pages count against a container's memory limit and cannot be
-/// reclaimed.</para></summary>
+/// <para>Writes: flushes and compactions use direct I/O too, because new pages of the page cache cost as much CPU time as merging. Other
+/// files are written back while they grow, since dirty pages count against a container's memory limit and cannot be reclaimed.</para></summary>
 internal sealed class RocksOptions : IDisposable
 {
     /// <summary>After how many bytes of a file the kernel is told to write them back.</summary>
     public const int BytesPerSync = 512 << 10;
 
     private const long LevelMultiplier = 4;
+
+    /// <summary>The files of each level are so many times as large as those above, so their number grows slower than the state.</summary>
+    private const long FileGrowth = 2;
+
+    /// <summary>Writes are slowed when merges have so many write buffers left to rewrite. That is about twice what one merge of level 0
+    /// sets off in a deep tree. The library's own limit of 64 GB would hide an overload for hours.</summary>
+    private const long PendingBuffersMax = 256;
+
+    /// <summary>A flush has at least one checkpoint, however small the write buffer is.</summary>
+    private const long PendingUnitMin = 1_000_000;
 
     /// <summary>A Bloom filter takes a hundredth of each write buffer. Searching large buffers for accounts that they lack would be half
     /// of a cached lookup.</summary>
@@ -32,7 +42,7 @@ internal sealed class RocksOptions : IDisposable
 
     /// <summary>Creates the options of a store.</summary>
     /// <param name="settings">Sizes, filters, compression.</param>
-    /// <param name="isDirect">Whether reads bypass the page cache.</param>
+    /// <param name="isDirect">Whether table files bypass the page cache.</param>
     /// <exception cref="IOException">The library refuses an option.</exception>
     public static RocksOptions Of(StateStoreSettings settings, bool isDirect)
     {
@@ -74,12 +84,18 @@ internal sealed class RocksOptions : IDisposable
             + Option("max_write_buffer_number", buffers)
             + Option("max_bytes_for_level_base", LevelMultiplier * settings.WriteBuffer.Bytes)
             + Option("target_file_size_base", settings.WriteBuffer.Bytes)
+            + Option("target_file_size_multiplier", FileGrowth)
+            + Option("soft_pending_compaction_bytes_limit", PendingBuffersMax * Math.Max(PendingUnitMin, settings.WriteBuffer.Bytes))
+            + Option("max_background_compactions", settings.MergeThreads)
+            + Option("max_subcompactions", settings.MergeThreads)
+            + Option("max_background_flushes", settings.FlushThreads)
             + (settings.BloomFilterBits > 0 ? BufferFilter : "")
-            + "level_compaction_dynamic_level_bytes=true;max_background_compactions=1;";
+            + "level_compaction_dynamic_level_bytes=true;";
     }
 
     private static string Files(StateStoreSettings settings, bool isDirect) =>
         Option("use_direct_reads", isDirect ? "true" : "false")
+        + Option("use_direct_io_for_flush_and_compaction", isDirect ? "true" : "false")
         + Option("max_open_files", settings.OpenFiles)
         + Option("compaction_readahead_size", FileBufferBytes)
         + Option("writable_file_max_buffer_size", FileBufferBytes)

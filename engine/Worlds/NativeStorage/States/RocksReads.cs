@@ -10,6 +10,9 @@ internal sealed unsafe class RocksReads : IKeyValueImage
     /// <summary>How many keys one call looks up. A larger number would pin more blocks at once.</summary>
     private const int KeysAtOnce = 256;
 
+    /// <summary>A scan of a snapshot reads this much of a file at a time. The library itself would begin with 8 KB.</summary>
+    private const int ScanBytes = 256 << 10;
+
     /// <summary>Performance level that counts events but measures no times.</summary>
     private const int CountsOnly = 2;
 
@@ -44,6 +47,7 @@ internal sealed unsafe class RocksReads : IKeyValueImage
         _snapshot = RocksLibrary.CreateSnapshot(database);
         RocksLibrary.SetSnapshot(_options, _snapshot);
         RocksLibrary.SetFillCache(_options, 0);
+        RocksLibrary.SetReadAhead(_options, ScanBytes);
     }
 
     /// <inheritdoc/>

@@ -29,6 +29,9 @@ public sealed class CatchUpRecorder(RunWindow window, CommitRecorder commits)
         (receiver.WaitsSince, receiver.Bytes) = (receiver.WaitsSince ?? now, bytes);
     }
 
+    /// <summary>A node has refused a snapshot, because its disk lacks so many bytes.</summary>
+    public void OnLackOfRoom(NodeId node, long bytes) => Of(node).LackingBytes = bytes;
+
     /// <summary>A node has restored a snapshot now.</summary>
     public void OnRestored(NodeId node, VirtualTime now)
     {
@@ -39,13 +42,19 @@ public sealed class CatchUpRecorder(RunWindow window, CommitRecorder commits)
 
     /// <summary>The slowest snapshot of each node that needed one, in a run that ends at the given time.</summary>
     public IReadOnlyList<SnapshotTransfer> Snapshots(VirtualTime end) =>
-        [.. _receivers.Select(r => new SnapshotTransfer(r.Key, r.Value.Bytes, r.Value.LongestWaitUntil(end).Milliseconds))];
+    [
+        .. _receivers.Select(r => new SnapshotTransfer(r.Key, r.Value.Bytes, r.Value.LongestWaitUntil(end).Milliseconds)
+        {
+            LackingBytes = r.Value.LackingBytes,
+        }),
+    ];
 
     /// <summary>A node has restored a snapshot.</summary>
     public void OnRestored(NodeId node)
     {
         Receiver receiver = Of(node);
         receiver.MostInARow = Math.Max(receiver.MostInARow, ++receiver.InARow);
+        receiver.LackingBytes = 0;
     }
 
     /// <summary>A fault began or ended, or a node died. That may explain the next snapshot of any node.</summary>
@@ -90,6 +99,8 @@ public sealed class CatchUpRecorder(RunWindow window, CommitRecorder commits)
     {
         Receiver? receiver = _receivers.GetValueOrDefault(node);
         string who = node.Role == NodeRole.Validator ? $"{node}, a voter, did not catch up" : $"{node} did not catch up";
+        if (receiver is { LackingBytes: > 0 })
+            return $"{who}: its disk lacks {NumberFormat.Bytes(receiver.LackingBytes)} for a snapshot beside its old state";
         if (receiver is { MostInARow: > 1 })
             return $"{who}: it needed {receiver.MostInARow} snapshots in a row";
         if (receiver is not null && receiver.BehindAfterLoad > limit)
@@ -114,6 +125,8 @@ public sealed class CatchUpRecorder(RunWindow window, CommitRecorder commits)
         public Duration BehindAfterLoad { get; set; }
 
         public long Bytes { get; set; }
+
+        public long LackingBytes { get; set; }
 
         public VirtualTime? WaitsSince { get; set; }
 

@@ -274,6 +274,10 @@ public sealed class Recorder(IClock clock, RunWindow window, VotingConfiguration
         {
             CatchUps.OnSnapshotSent(sent.To, sent.Bytes, now);
         }
+        else if (nodeEvent is SnapshotLacksRoom refused)
+        {
+            CatchUps.OnLackOfRoom(refused.Node, refused.LackingBytes);
+        }
         else if (nodeEvent is BalancesChanged balances && balances.Index > (LatestBalances?.Index ?? LogIndex.Zero))
         {
             LatestBalances = balances;

@@ -14,6 +14,9 @@ internal static class RowDamage
     /// <summary>The marks of rows, of a whole checkpoint and of the gain. Each begins with its version.</summary>
     private const string Marks = "bwt";
 
+    /// <summary>No mark has more versions than this, so adding it gives one that does not exist.</summary>
+    private const int VersionsAhead = 2;
+
     /// <summary>Does the damage; null if the folder has no such row.</summary>
     /// <param name="dataFolder">A data folder whose writes have ended.</param>
     /// <param name="draws">The source of randomness.</param>
@@ -30,7 +33,7 @@ internal static class RowDamage
         if (isLost)
             database.Remove(key);
         else
-            database.Put(key, draws.NextInt64(2) == 0 ? [.. value, 0] : [(byte)(value[0] + 1), .. value[1..]]);
+            database.Put(key, draws.NextInt64(2) == 0 ? [.. value, 0] : [(byte)(value[0] + VersionsAhead), .. value[1..]]);
         database.Commit(isSynced: true);
         folder.SyncFolder();
         var damage = new Damage($"{(isLost ? "the loss" : "another format")} of the row `{name}` of the state", Excuses.OfCrash);

@@ -31,6 +31,9 @@ internal sealed class ChangedRules(IApplication code) : IApplication
     public int KeysMax => code.KeysMax;
 
     /// <inheritdoc/>
+    public int RecordBytesMaxOf(int kind) => code.RecordBytesMaxOf(kind);
+
+    /// <inheritdoc/>
     public void SetUp(InitialState state) => code.SetUp(state);
 
     /// <inheritdoc/>

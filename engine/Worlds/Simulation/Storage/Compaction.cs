@@ -9,7 +9,7 @@ namespace Aurigraph.Simulation.Storage;
 
 /// <summary>
 /// Merges one node's state store in the background, and delays flushes when merging falls behind.
-/// <para>Model. State that was flushed but not merged yet is the debt. One thread pays it off in pieces: it reads a piece, merges it on a
+/// <para>Model. State that was flushed but not merged yet is the debt. Threads pay it off in pieces: each reads a piece, merges it on a
 /// core and writes it. On the disk this is background traffic. While there is debt, a flush waits until part of the debt, a share of the
 /// flush's own size, has been paid off. The share rises from nothing at <see cref="StoreModel.SlowdownBytes"/> to all of it at
 /// <see cref="StoreModel.StopBytes"/>; above that, the store accepts no more than it merges.</para>
@@ -21,6 +21,9 @@ internal sealed class Compaction : IKernelEvent
     private const long MergeDone = 1;
     private const long WriteDone = 2;
 
+    // The argument of an event has the step in its lowest bits, and the size of the piece above them.
+    private const int StepBits = 2;
+
     private readonly VirtualDisk _disk;
     private readonly ICorePool _cores;
     private readonly int _node;
@@ -28,7 +31,7 @@ internal sealed class Compaction : IKernelEvent
     private readonly StoreShape _shape;
     private long _debt;
     private long _leastDebt;
-    private long _piece;
+    private (int Pieces, long Bytes) _inProgress;
     private WaitingFlush? _waiting;
 
     /// <summary>Creates a compaction without debt.</summary>
@@ -40,7 +43,7 @@ internal sealed class Compaction : IKernelEvent
     public Compaction(VirtualDisk disk, ICorePool cores, int node, int onDisk, StoreShape shape) =>
         (_disk, _cores, _node, _onDisk, _shape) = (disk, cores, node, onDisk, shape);
 
-    /// <summary>The thread that merges for all nodes of the process; null if each has its own.</summary>
+    /// <summary>The threads that merge for all nodes of the process; null if each has its own.</summary>
     public JobThreads? Shared { get; init; }
 
     /// <summary>Bytes of state that were flushed but not merged yet.</summary>
@@ -82,10 +85,10 @@ internal sealed class Compaction : IKernelEvent
         Next();
     }
 
-    /// <summary>The state was replaced. Only the piece in progress remains to be merged, and a waiting flush continues.</summary>
+    /// <summary>The state was replaced. Only the pieces in progress remain to be merged, and a waiting flush continues.</summary>
     public void Forget()
     {
-        _debt = _piece;
+        _debt = _inProgress.Bytes;
         if (_waiting is { } held)
         {
             _waiting = null;
@@ -93,35 +96,36 @@ internal sealed class Compaction : IKernelEvent
         }
     }
 
-    /// <summary>The node crashed. The piece in progress is lost and must be merged again.</summary>
+    /// <summary>The node crashed. The pieces in progress are lost and must be merged again.</summary>
     public void Stop()
     {
-        _piece = 0;
+        _inProgress = default;
         _waiting = null;
     }
 
     /// <summary>The node restarted: merging continues.</summary>
     public void Resume() => Next();
 
-    /// <summary>A step of the current piece is done.</summary>
+    /// <summary>A step of a piece is done.</summary>
     void IKernelEvent.Fire(long argument)
     {
-        switch (argument)
+        long piece = argument >> StepBits;
+        switch (argument - (piece << StepBits))
         {
             case ReadDone:
-                var cost = new Duration((long)Math.Round(_piece * Model.MergeCpuPerByteNs));
+                var cost = new Duration((long)Math.Round(piece * Model.MergeCpuPerByteNs));
                 if (Shared is null)
-                    _cores.SubmitJob(_node, cost, 1, this, MergeDone);
+                    _cores.SubmitJob(_node, cost, 1, this, Argument(piece, MergeDone));
                 else
-                    Shared.Submit(_node, cost, 1, this, MergeDone);
+                    Shared.Submit(_node, cost, 1, this, Argument(piece, MergeDone));
                 break;
             case MergeDone:
-                _disk.WriteBehind(_onDisk, OnDisk(_piece), this, WriteDone);
+                _disk.WriteBehind(_onDisk, OnDisk(piece), this, Argument(piece, WriteDone));
                 break;
             default:
-                Written += _piece * Model.MergedPerByte;
-                _debt -= _piece;
-                _piece = 0;
+                Written += piece * Model.MergedPerByte;
+                _debt -= piece;
+                _inProgress = (_inProgress.Pieces - 1, _inProgress.Bytes - piece);
                 Release();
                 Next();
                 break;
@@ -130,15 +134,20 @@ internal sealed class Compaction : IKernelEvent
 
     private StoreModel Model => _shape.Model;
 
-    private long PieceBytes =>
-        _disk.IsUnlimited || Model.MergedPerByte == 0 ? long.MaxValue : Math.Max(1, (long)(PieceOnDisk / Model.MergedPerByte));
+    /// <summary>On a disk without a limit, the threads split the whole debt.</summary>
+    private long PieceBytes => _disk.IsUnlimited || Model.MergedPerByte == 0 ? (_debt + Model.MergeThreads - 1) / Model.MergeThreads
+        : Math.Max(1, (long)(PieceOnDisk / Model.MergedPerByte));
+
+    private static long Argument(long piece, long step) => (piece << StepBits) + step;
 
     private void Next()
     {
-        if (_piece > 0 || _debt == 0)
-            return;
-        _piece = Math.Min(_debt, PieceBytes);
-        _disk.ReadBehind(_onDisk, (long)(OnDisk(_piece) * Model.MergeReadShare), this, ReadDone);
+        while (_inProgress.Pieces < Model.MergeThreads && _debt > _inProgress.Bytes)
+        {
+            long piece = Math.Min(_debt - _inProgress.Bytes, PieceBytes);
+            _inProgress = (_inProgress.Pieces + 1, _inProgress.Bytes + piece);
+            _disk.ReadBehind(_onDisk, (long)(OnDisk(piece) * Model.MergeReadShare), this, Argument(piece, ReadDone));
+        }
     }
 
     private void Release()

@@ -4,7 +4,7 @@ using Aurigraph.Simulation.Time;
 
 namespace Aurigraph.Simulation.Storage;
 
-/// <summary>Pays the CPU time of one node's flushes on the thread that its process has for them. A checkpoint waits while a whole write
+/// <summary>Pays the CPU time of one node's flushes on the threads that its process has for them. A checkpoint waits while a whole write
 /// buffer is still to be flushed.</summary>
 internal sealed class Flushing(NodeThreads threads, StoreShape shape) : IKernelEvent
 {
@@ -21,7 +21,7 @@ internal sealed class Flushing(NodeThreads threads, StoreShape shape) : IKernelE
     /// <summary>Flushes bytes of state.</summary>
     public void Add(long bytes)
     {
-        double cost = threads.Meter.Cost(NodeCost.FlushPerByte, bytes * shape.Model.FlushedPerByte);
+        double cost = threads.Meter.Cost(NodeCost.FlushPerByte, bytes * shape.Model.FlushedPerByte * shape.Model.RowCostFactor);
         if (cost < 1)
             return;
         _unflushed += bytes;

@@ -35,6 +35,8 @@ internal sealed class ModelledTimes(StoreHardware hardware) : IStoreTimes
         ArchivedBytes += thread == StoreThread.ArchiveWriter ? write.Bytes : 0;
         if (write.Kind == WriteKind.Checkpoint)
             hardware.State.WriteCheckpoint(state: null, write.Bytes, done);
+        else if (write.Kind == WriteKind.Amendment)
+            hardware.State.WriteChanges(state: null, write.Bytes, done);
         else if (write.Kind == WriteKind.Restore)
             hardware.State.WriteRestored(state: null, write.Bytes, done);
         else if (write.Bytes == 0)

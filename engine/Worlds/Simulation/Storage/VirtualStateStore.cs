@@ -122,7 +122,7 @@ internal sealed class VirtualStateStore : IStateStore
     {
         StoreModel model = _shape.Model;
         _transactions += bytes / _bytesPerTransaction;
-        if (model.Whole is not { } whole)
+        if (model.Whole is not { } whole || !model.WritesWhole(bytes / _bytesPerTransaction))
         {
             WriteChanges(state, bytes, durable);
             return;
@@ -132,7 +132,8 @@ internal sealed class VirtualStateStore : IStateStore
         new WholeWrite(this, whole.Bytes, next).Fire(WholeWrite.Written);
     }
 
-    private void WriteChanges(LedgerState? state, long bytes, IKernelEvent durable)
+    /// <summary>Like <see cref="WriteCheckpoint"/>, but never writes all accounts.</summary>
+    public void WriteChanges(LedgerState? state, long bytes, IKernelEvent durable)
     {
         StoreModel model = _shape.Model;
         long changed = model.HasStore ? (long)Math.Ceiling(model.ChangedBytes(bytes / _bytesPerTransaction)) : 0;
@@ -151,9 +152,14 @@ internal sealed class VirtualStateStore : IStateStore
         double cost = meter.Cost(NodeCost.CheckpointConstant, 1) + (accountBytes == 0 || accounts.StateBytesPerTransaction == 0 ? 0
             : model.Pages > 0 ? meter.Cost(NodeCost.CheckpointPerByte, accountBytes)
             : meter.Cost(NodeCost.StoreWritePerAccount, accountBytes / accounts.StateBytesPerTransaction * accounts.WritesPerTransaction));
-        cost += meter.Cost(NodeCost.StoreWritePerAccount, records) + meter.Cost(NodeCost.CheckpointPerByte, recordBytes);
+        double rows = records + (model.Records?.AmendedRows(kept.Transactions) ?? 0);
+        cost += meter.Cost(NodeCost.StoreWritePerAccount, rows) + meter.Cost(NodeCost.CheckpointPerByte, recordBytes);
         _cores.SubmitJob(_threads.Index, WorkMeter.Time(cost), 1, staged);
     }
+
+    /// <inheritdoc/>
+    /// <remarks>A modelled snapshot has its size before compression, but the second copy takes no more room than the first.</remarks>
+    public long RoomFor(long accountBytes, long recordBytes) => IsDurable ? (long)Math.Min(accountBytes + recordBytes, DiskBytes()) : 0;
 
     /// <inheritdoc/>
     public bool AwaitStaged(long bytes, IActorRef replyTo, object completion)

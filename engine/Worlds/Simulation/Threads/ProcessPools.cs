@@ -1,3 +1,4 @@
+using Aurigraph.Experiment;
 using Aurigraph.Simulation.Cores;
 
 namespace Aurigraph.Simulation.Threads;
@@ -5,7 +6,8 @@ namespace Aurigraph.Simulation.Threads;
 /// <summary>The threads that the nodes of one process share.</summary>
 /// <param name="cores">The cores of its container.</param>
 /// <param name="compute">The number of threads for <see cref="Compute"/>, and for <see cref="Admission"/>; at least 1.</param>
-internal sealed class ProcessPools(CorePool cores, int compute)
+/// <param name="store">Has the numbers of threads for flushing and merging.</param>
+internal sealed class ProcessPools(CorePool cores, int compute, StoreModel store)
 {
     /// <summary>They hash, apply, and check the signatures of bodies.</summary>
     public JobThreads Compute { get; } = new(cores, compute);
@@ -16,11 +18,11 @@ internal sealed class ProcessPools(CorePool cores, int compute)
     /// <summary>They serve HTTP and gRPC.</summary>
     public JobThreads Requests { get; } = new(cores, compute);
 
-    /// <summary>RocksDB has one thread that flushes for all stores of a process.</summary>
-    public JobThreads Flush { get; } = new(cores, 1);
+    /// <summary>They flush for all stores of the process.</summary>
+    public JobThreads Flush { get; } = new(cores, store.FlushThreads);
 
-    /// <summary>It has another that merges.</summary>
-    public JobThreads Merge { get; } = new(cores, 1);
+    /// <summary>They merge for all of them.</summary>
+    public JobThreads Merge { get; } = new(cores, store.MergeThreads);
 
     /// <summary>Drops the jobs of a node that has crashed. The cores must have dropped its work.</summary>
     public void Drop(int node)

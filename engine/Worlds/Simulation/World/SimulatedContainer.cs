@@ -146,7 +146,7 @@ internal sealed class SimulatedContainer : IKernelEvent
                 kernel, Cores, i, costs.Quantum, new WorkMeter(costs.Node, phases.Derive("cold code", i)), code[Cores.ProcessOf(i)]))],
             [.. code.Select((own, i) => new ProcessRuntime(kernel, Cores, i, own, experiment, phases.NextDouble())
             {
-                Pools = new ProcessPools(Cores, Math.Min(Cores.Cores, Math.Min(Definition.WholeCores, Definition.Threads))),
+                Pools = new ProcessPools(Cores, Math.Min(Cores.Cores, Math.Min(Definition.WholeCores, Definition.Threads)), Store),
             })]);
     }
 

@@ -32,4 +32,7 @@ public enum WriteKind
 
     /// <summary>It replaces the state with a snapshot.</summary>
     Restore,
+
+    /// <summary>It writes a checkpoint that only amends a whole one.</summary>
+    Amendment,
 }

@@ -30,7 +30,16 @@ public static class RarePaths
     /// <summary>A node that has data agrees on a newer protocol version.</summary>
     public const string VersionRaised = "protocol version raised";
 
+    /// <summary>A checkpoint amends a whole one with changed accounts.</summary>
+    public const string CheckpointAmended = "whole checkpoint amended";
+
+    /// <summary>A call reads a record that its lookup had no room for.</summary>
+    public const string RecordReadLate = "record read late";
+
     /// <summary>All of them.</summary>
     public static IReadOnlyList<string> All { get; } =
-        [SegmentReused, SegmentUnfinished, WriteTorn, StartSyncFailed, CatalogUsed, ArchiveExpired, ClockBehind, GapFilled, VersionRaised];
+    [
+        SegmentReused, SegmentUnfinished, WriteTorn, StartSyncFailed, CatalogUsed, ArchiveExpired, ClockBehind, GapFilled, VersionRaised,
+        CheckpointAmended, RecordReadLate,
+    ];
 }

@@ -72,7 +72,7 @@ internal static class BalanceLayout
         {
             DropPages(database);
             var pages = new PageWriter(database, mark.Accounts);
-            using var file = new AccountFile(folder, mark);
+            using var file = new AccountFile(folder, mark, database);
             file.Visit((first, words) =>
             {
                 for (int i = 0; i < words.Length && first + i < mark.Accounts.Count; i++)
@@ -83,6 +83,8 @@ internal static class BalanceLayout
             });
             pages.Complete();
             database.Remove(WholeMark.Key);
+            if (mark.IsAmended)
+                AmendedWords.Clear(database);
             database.Commit(isSynced: true);
         }
         WholeCheckpointStore.DeleteFiles(folder, except: null);

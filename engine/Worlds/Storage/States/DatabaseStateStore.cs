@@ -165,6 +165,16 @@ internal sealed class DatabaseStateStore : IStateStore, IDisposable
     }
 
     /// <inheritdoc/>
+    /// <remarks>Rows are in the database's own log too until they are flushed.</remarks>
+    public long RoomFor(long accountBytes, long recordBytes)
+    {
+        StateStoreSettings settings = _access.Settings;
+        double rowsPerByte = settings.AccountsOnDisk is { } accounts ? (double)settings.RowsAtStart / accounts.Count / sizeof(long) : 0;
+        long stored = Math.Max(accountBytes, (long)(accountBytes * rowsPerByte * settings.RowSize)) + recordBytes;
+        return stored + Math.Min(stored, (settings.WriteBuffer * settings.WriteBuffers).Bytes);
+    }
+
+    /// <inheritdoc/>
     public bool AwaitStaged(long bytes, IActorRef replyTo, object completion)
     {
         IAccountStaging? accounts = ((IStateStore)this).Staging;

@@ -35,7 +35,7 @@ internal static class GainMark
     {
         if (In(database, folder) is { } kept)
             return kept;
-        Int128 gain = WholeMark.In(database, folder) is { } whole ? OfFile(folder, whole)
+        Int128 gain = WholeMark.In(database, folder) is { } whole ? OfFile(database, folder, whole)
             : BalanceMark.In(database, folder) is { } rows ? OfRows(database, folder, rows)
             : OfPages(database, accounts);
         Span<byte> bytes = stackalloc byte[Size];
@@ -47,10 +47,10 @@ internal static class GainMark
         return gain;
     }
 
-    private static Int128 OfFile(StorePath folder, WholeMark mark)
+    private static Int128 OfFile(IKeyValueReader database, StorePath folder, WholeMark mark)
     {
         Int128 gain = 0;
-        using var file = new AccountFile(folder, mark);
+        using var file = new AccountFile(folder, mark, database);
         // Nonces follow the balances.
         file.Visit((first, words) => gain += Of(words[..(int)Math.Clamp(mark.Accounts.Count - first, 0, words.Length)], mark.Accounts));
         return gain;

@@ -29,6 +29,9 @@ public interface IKeyValueDatabase : IKeyValueReader
     /// <returns>Null unless write buffers and cache answer it. Errors are left to <see cref="ReadNumbers"/>.</returns>
     long? ReadCachedNumber(ReadOnlySpan<byte> key, long absent) => null;
 
+    /// <summary>At least which share of its size data like a sample takes on disk, from 0 to 1.</summary>
+    double StoredShare(ReadOnlySpan<byte> sample) => 1;
+
     /// <summary>Takes a snapshot of the database, which can be read while the database changes.</summary>
     IKeyValueImage TakeImage();
 

@@ -1,6 +1,7 @@
 using Akka.Actor;
 using Aurigraph.Node.Ledger;
 using Aurigraph.Node.Ports;
+using Aurigraph.Ordering.Snapshots;
 using Aurigraph.Storage.States.Keyed;
 
 namespace Aurigraph.Storage.States;
@@ -14,8 +15,13 @@ namespace Aurigraph.Storage.States;
 internal sealed class StateImage(
     IKeyValueImage image, LedgerState state, IImageAccounts accounts, IReadQueue reader, HashSet<StateImage> open) : IStateImage
 {
+    /// <summary>The records of so many parts are read at once, because each scan of the database begins with a read in every
+    /// level.</summary>
+    private const int PartsAhead = 16;
+
     private readonly byte[] _head = LedgerStateCodec.Write(state);
     private RecordCursor? _records;
+    private (long Offset, byte[] Bytes) _ahead = (0, []);
     private bool _closed;
 
     /// <summary>The folder of the database, for errors.</summary>
@@ -64,14 +70,25 @@ internal sealed class StateImage(
         if (ofHead < beforeRecords)
             accounts.Read(offset + ofHead - _head.Length, part.AsSpan(ofHead..beforeRecords));
         if (beforeRecords < length)
-            CopyRecords(offset + beforeRecords - RecordsAt, part.AsMemory(beforeRecords));
+            CopyRecords(offset + beforeRecords - RecordsAt, part.AsSpan(beforeRecords));
         return part;
     }
 
-    private void CopyRecords(long offset, Memory<byte> part)
+    private void CopyRecords(long offset, Span<byte> part)
+    {
+        if (offset < _ahead.Offset || offset + part.Length > _ahead.Offset + _ahead.Bytes.Length)
+        {
+            long wanted = Math.Max(part.Length, PartsAhead * Math.Min(part.Length, SnapshotPart.BytesMax));
+            ReadAhead(offset, Math.Min(wanted, state.Records.SnapshotBytes - offset));
+        }
+        _ahead.Bytes.AsSpan((int)(offset - _ahead.Offset), part.Length).CopyTo(part);
+    }
+
+    private void ReadAhead(long offset, long length)
     {
         _records ??= new RecordCursor(image);
-        if (!_records.TryCopy(offset, part))
+        _ahead = (offset, _ahead.Bytes.Length == length ? _ahead.Bytes : new byte[length]);
+        if (!_records.TryCopy(offset, _ahead.Bytes))
             throw new CorruptStoreException(Folder, 0, $"the state store is damaged: it lacks some of its {state.Records}");
     }
 }

@@ -10,6 +10,9 @@ public sealed record StateStoreSettings
     /// <summary>Size of the block cache, which also holds index and filter blocks.</summary>
     public ByteCount Cache { get; init; } = new(64_000_000);
 
+    /// <summary>The memory of the managed heap for recently written records, beside <see cref="Cache"/>; may be 0.</summary>
+    public ByteCount RecordCache { get; init; }
+
     /// <summary>Size of one write buffer.</summary>
     public ByteCount WriteBuffer { get; init; } = new(64_000_000);
 
@@ -28,6 +31,12 @@ public sealed record StateStoreSettings
 
     /// <summary>Largest number of open files; at least 16.</summary>
     public int OpenFiles { get; init; } = 512;
+
+    /// <summary>The threads that merge for all stores of the process; at least 1. LevelDB ignores it.</summary>
+    public int MergeThreads { get; init; } = 1;
+
+    /// <summary>The threads that flush for all stores of the process; at least 1. LevelDB ignores it.</summary>
+    public int FlushThreads { get; init; } = 1;
 
     /// <summary>How many threads look up accounts, which is also the number of parallel disk reads; at least 1.</summary>
     public int ReadThreads { get; init; } = 4;

@@ -13,12 +13,13 @@ internal sealed class StoreAccess(
     // Only the thread that reads snapshots uses the set.
     private readonly HashSet<StateImage> _images = [];
 
-    // Held while an image is opened, and while a file that it may need is deleted.
+    // Held while an image is opened, while a file that it may need is deleted, and while a thread of the node reads.
     private readonly Lock _opening = new();
     private readonly IReadQueue[] _readers = [.. Enumerable.Range(1, settings.ReadThreads)
         .Select(_ => folder.Machine.NewReader(StoreThread.AccountReader, folder, failed, settings.Disk))];
     private readonly IReadQueue _imageReader = folder.Machine.NewReader(StoreThread.ImageReader, folder, failed, settings.Disk);
     private int _turn;
+    private bool _isClosed;
 
     /// <summary>The folder of the database.</summary>
     public StorePath Folder => folder;
@@ -73,9 +74,20 @@ internal sealed class StoreAccess(
             file.Delete();
     }
 
+    /// <summary>Reads on a thread that is not the store's own, and that may therefore outlive it.</summary>
+    /// <exception cref="ObjectDisposedException">The store is closed.</exception>
+    public T WhileOpen<T>(Func<T> read)
+    {
+        using Lock.Scope reading = _opening.EnterScope();
+        ObjectDisposedException.ThrowIf(_isClosed, this);
+        return read();
+    }
+
     /// <summary>Ends the threads that read, and closes the images.</summary>
     public void Dispose()
     {
+        lock (_opening)
+            _isClosed = true;
         foreach (IReadQueue reader in _readers)
             reader.Dispose();
         _imageReader.Dispose();

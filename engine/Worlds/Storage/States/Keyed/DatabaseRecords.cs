@@ -1,3 +1,4 @@
+using System.Runtime.InteropServices;
 using Akka.Actor;
 using Aurigraph.Node.Ledger;
 using Aurigraph.Node.Ports;
@@ -13,6 +14,7 @@ internal sealed class DatabaseRecords : IRecordStore
 {
     private readonly StoreAccess _store;
     private readonly AccountSettings _accounts;
+    private readonly WrittenRecords _written;
     private volatile byte _generation;
     private RecordChanges? _prepared;
     private StagedRecords? _staged;
@@ -23,6 +25,7 @@ internal sealed class DatabaseRecords : IRecordStore
     public DatabaseRecords(StoreAccess store, AccountSettings accounts)
     {
         (_store, _accounts, _generation) = (store, accounts, RecordKey.GenerationIn(store.Database));
+        _written = new WrittenRecords(store.Settings.RecordCache);
         DropOthers();
     }
 
@@ -32,7 +35,28 @@ internal sealed class DatabaseRecords : IRecordStore
 
     /// <inheritdoc/>
     public void Read(ReadOnlyMemory<string> keys, Memory<byte[]?> values, IActorRef replyTo, object completion, int batches) =>
-        _store.LookUp(keys.Length, batches, part => LookUp(keys.Span[part], values.Span[part]), replyTo, completion);
+        Read(keys, values, LookupRoom.Unlimited, replyTo, completion, batches);
+
+    /// <inheritdoc/>
+    public void Read(
+        ReadOnlyMemory<string> keys, Memory<byte[]?> values, LookupRoom room, IActorRef replyTo, object completion, int batches) =>
+        _store.LookUp(keys.Length, batches, part =>
+        {
+            LookupRoom share = room with { Bytes = (long)((double)room.Bytes / Math.Max(1, keys.Length) * keys.Span[part].Length) };
+            LookUp(keys.Span[part], values.Span[part], share);
+        }, replyTo, completion);
+
+    /// <inheritdoc/>
+    public byte[]? ReadNow(string key) => _store.WhileOpen(() =>
+    {
+        _store.Folder.Machine.Reached(RarePaths.RecordReadLate);
+        byte[]?[] value = new byte[]?[1];
+        LookUp([key], value, LookupRoom.Unlimited);
+        return value[0];
+    });
+
+    /// <inheritdoc/>
+    public double StoredShare(ReadOnlySpan<byte> sample) => Database.StoredShare(sample);
 
     /// <inheritdoc/>
     public void Prepare(RecordChanges changes) => Volatile.Write(ref _prepared, changes);
@@ -52,8 +76,9 @@ internal sealed class DatabaseRecords : IRecordStore
     /// <summary>Stages the changes that were prepared. Only for the writer's thread.</summary>
     public void StageChanges()
     {
-        if (Interlocked.Exchange(ref _prepared, value: null) is not var (keys, values))
+        if (Interlocked.Exchange(ref _prepared, value: null) is not { Keys: var keys, Values: var values } changes)
             return;
+        _written.Apply(changes);
         // A write buffer finds the place of a key faster if it follows the one before.
         foreach (int i in Enumerable.Range(0, keys.Count).OrderBy(place => keys[place], StringComparer.Ordinal))
         {
@@ -74,6 +99,7 @@ internal sealed class DatabaseRecords : IRecordStore
         // Parts of another snapshot may have been staged, so one without records gets a generation of its own.
         _generation = state.Records.Count > 0 ? NextGeneration : (byte)(NextGeneration + 1);
         _staged = null;
+        _written.Clear();
         Database.Put(RecordKey.Generation, [_generation]);
     }
 
@@ -84,11 +110,38 @@ internal sealed class DatabaseRecords : IRecordStore
         BalanceLayout.DropRows(Database, RecordKey.EndOf(_generation), RecordKey.End);
     }
 
-    private void LookUp(ReadOnlySpan<string> keys, Span<byte[]?> values)
+    /// <summary>Records that are in memory anyway take no room. The others are read in steps that fit however large they are.</summary>
+    private void LookUp(ReadOnlySpan<string> keys, Span<byte[]?> values, LookupRoom room)
     {
-        byte[][] rows = new byte[keys.Length][];
+        _written.Find(keys, values);
+        List<int> missing = [];
+        for (int place = 0; place < keys.Length; place++)
+        {
+            if (values[place] is null)
+                missing.Add(place);
+        }
+        if (missing.Count < keys.Length)
+            _store.Counters.LookedUp(keys.Length - missing.Count, new LookupCost(DataBlocks: 0, OtherBlocks: 0, Bytes: 0));
+        ReadOnlySpan<int> unread = CollectionsMarshal.AsSpan(missing);
+        for (long left = room.Bytes; left > 0 && !unread.IsEmpty;)
+        {
+            int count = (int)Math.Clamp(left / Math.Max(1, room.ValueBytesMax), 1, unread.Length);
+            left -= ReadRows(unread[..count], keys, values);
+            unread = unread[count..];
+        }
+        foreach (int place in unread)
+            values[place] = LookupRoom.Unread;
+    }
+
+    /// <summary>Reads the records at some places of a lookup, and returns the bytes of their values.</summary>
+    private long ReadRows(ReadOnlySpan<int> places, ReadOnlySpan<string> keys, Span<byte[]?> values)
+    {
+        (byte[][] rows, byte[]?[] found) = (new byte[places.Length][], new byte[]?[places.Length]);
         for (int i = 0; i < rows.Length; i++)
-            rows[i] = RecordKey.Of(_generation, keys[i]);
-        _store.Counters.LookedUp(keys.Length, Database.ReadValues(rows, values));
+            rows[i] = RecordKey.Of(_generation, keys[places[i]]);
+        _store.Counters.LookedUp(rows.Length, Database.ReadValues(rows, found));
+        for (int i = 0; i < found.Length; i++)
+            values[places[i]] = found[i];
+        return found.Sum(value => (long)(value?.Length ?? 0));
     }
 }

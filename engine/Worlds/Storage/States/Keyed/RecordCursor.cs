@@ -9,7 +9,7 @@ namespace Aurigraph.Storage.States.Keyed;
 /// <param name="image">A database that does not change.</param>
 internal sealed class RecordCursor(IKeyValueReader image)
 {
-    /// <summary>A sender goes back only to a part that is not confirmed, and has far fewer of those.</summary>
+    /// <summary>A sender goes back only to a part that is not confirmed, and its window spans fewer reads than this.</summary>
     private const int BookmarksMax = 64;
 
     private readonly byte _generation = RecordKey.GenerationIn(image);

@@ -27,7 +27,7 @@ internal sealed class StagedRecords(IKeyValueDatabase database, string folder, b
         if (offset != _received)
             throw new ArgumentException($"A part of a snapshot's records begins at byte {offset}, not at {_received}.", nameof(offset));
         if (offset == 0)
-            database.ClearNow(RecordKey.FirstOf(generation), RecordKey.EndOf(generation));
+            BalanceLayout.DropRows(database, RecordKey.FirstOf(generation), RecordKey.EndOf(generation));
         _received += part.Length;
         ReadOnlySpan<byte> rest = _cut.Length == 0 ? part : [.. _cut, .. part];
         while (TryStageFirst(rest) is > 0 and int length)

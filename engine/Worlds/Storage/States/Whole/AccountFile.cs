@@ -6,7 +6,8 @@ using Aurigraph.Units;
 namespace Aurigraph.Storage.States.Whole;
 
 /// <summary>Reads the file of a whole checkpoint: the <see cref="AccountSettings.Words"/> in blocks, each followed by a CRC-32C that also
-/// covers the numbers of the file and of the block. It stays readable after it was deleted. Not thread-safe.</summary>
+/// covers the numbers of the file and of the block. It stays readable after it was deleted. The accounts that it gives include the
+/// <see cref="AmendedWords"/>. Not thread-safe.</summary>
 internal sealed class AccountFile : IImageAccounts
 {
     /// <summary>Bytes of accounts in a usual block; the last one may have fewer.</summary>
@@ -15,16 +16,17 @@ internal sealed class AccountFile : IImageAccounts
     private readonly WholeMark _mark;
     private readonly StorePath _path;
     private readonly IFile _file;
+    private readonly IKeyValueReader _database;
     private readonly int _blockBytes;
 
     // A block with its checksum.
     private readonly byte[] _block;
 
-    /// <summary>Opens the file that a mark names.</summary>
+    /// <summary>Opens the file that the mark of a database names.</summary>
     /// <exception cref="CorruptStoreException">The file is missing.</exception>
-    public AccountFile(StorePath folder, WholeMark mark)
+    public AccountFile(StorePath folder, WholeMark mark, IKeyValueReader database)
     {
-        (_mark, _path, _blockBytes) = (mark, mark.PathIn(folder), BlockBytesIn(folder));
+        (_mark, _path, _blockBytes, _database) = (mark, mark.PathIn(folder), BlockBytesIn(folder), database);
         _block = new byte[_blockBytes + sizeof(uint)];
         if (!_path.IsFile)
             throw new CorruptStoreException(_path, 0, "the state store is damaged: the file with its accounts is missing");
@@ -77,6 +79,8 @@ internal sealed class AccountFile : IImageAccounts
             throw new CorruptStoreException(_path, at + read, "the state store is damaged: the file with its accounts ends too early");
         if (BinaryPrimitives.ReadUInt32LittleEndian(stored[length..]) != ChecksumOf(_mark, block, stored[..length]))
             throw new CorruptStoreException(_path, at, "the state store is damaged: a block of accounts does not match its checksum");
+        if (_mark.IsAmended)
+            AmendedWords.Apply(_database, _path, block * _blockBytes / sizeof(long), _block.AsMemory(0, length));
         return stored[..length];
     }
 }

@@ -10,7 +10,7 @@ namespace Aurigraph.Storage.States.Whole;
 
 /// <summary>Whole checkpoints in files beside the database of a state store. A checkpoint goes to a new file. When that is durable, one
 /// write to the database stores the ledger state, the <see cref="WholeMark"/> and the changed records. Then the old file is
-/// deleted.</summary>
+/// deleted. An amendment keeps the file, and has the changed accounts in that one write.</summary>
 internal sealed class WholeCheckpointStore : IWholeCheckpoints, IDisposable
 {
     private readonly StorePath _folder;
@@ -27,6 +27,7 @@ internal sealed class WholeCheckpointStore : IWholeCheckpoints, IDisposable
     private WholeMark? _current;
     private AccountFileWriter? _staged;
     private long _lastNumber;
+    private volatile bool _hasFile;
 
     /// <summary>Opens the checkpoints of a database.</summary>
     /// <param name="store">The database with its threads. Its settings have <see cref="StateStoreSettings.WholeAccounts"/>.</param>
@@ -43,12 +44,15 @@ internal sealed class WholeCheckpointStore : IWholeCheckpoints, IDisposable
                 throw BalanceLayout.OfOtherAccounts(_folder, mark.Accounts, _accounts);
             if (DatabaseStateStore.Recover(_database, _folder) is null)
                 throw new CorruptStoreException(_folder, 0, "the state store is damaged: it has accounts, but no state");
-            (_current, _lastNumber) = (mark, mark.Number);
+            (_current, _lastNumber, _hasFile) = (mark, mark.Number, true);
         }
         DeleteFiles(_folder, except: _current);
         var commit = new GroupCommit(_folder, () => { }, failed, _counters, _settings.Disk);
         _stager = _folder.Machine.NewWriter(StoreThread.SnapshotWriter, commit);
     }
+
+    /// <inheritdoc/>
+    public bool CanAmend => _hasFile;
 
     /// <summary>Deletes the files of accounts in a folder, such as those that a crash has left.</summary>
     public static void DeleteFiles(StorePath folder, WholeMark? except)
@@ -82,6 +86,20 @@ internal sealed class WholeCheckpointStore : IWholeCheckpoints, IDisposable
     /// <inheritdoc/>
     public void Checkpoint(LedgerState state, FrozenAccounts accounts, IActorRef replyTo, object completion) =>
         _writer.Enqueue(new QueuedWrite(() => Write(state, accounts), 0, replyTo, completion) { Kind = WriteKind.Checkpoint });
+
+    /// <inheritdoc/>
+    public void Amend(LedgerState state, AccountAmendment accounts, IActorRef replyTo, object completion) =>
+        _writer.Enqueue(new QueuedWrite(() =>
+        {
+            _records?.StageChanges();
+            AmendedWords.Put(_database, accounts);
+            if (accounts.Places.Count > 0)
+            {
+                _current = _current!.Value with { IsAmended = true };
+                _folder.Machine.Reached(RarePaths.CheckpointAmended);
+            }
+            Commit(_current!.Value, state);
+        }, 0, replyTo, completion) { Kind = WriteKind.Amendment });
 
     /// <inheritdoc/>
     public void Stage(long offset, ReadOnlyMemory<byte> balances) => _stager.Enqueue(new QueuedWrite(() =>
@@ -125,7 +143,8 @@ internal sealed class WholeCheckpointStore : IWholeCheckpoints, IDisposable
 
     /// <inheritdoc/>
     public void TakeImage(IActorRef replyTo, Func<IStateImage?, object> completion) =>
-        _store.TakeImage(image => WholeMark.In(image, _folder) is { } mark ? new AccountFile(_folder, mark) : null, replyTo, completion);
+        _store.TakeImage(image => WholeMark.In(image, _folder) is { } mark ? new AccountFile(_folder, mark, image) : null,
+            replyTo, completion);
 
     /// <summary>Ends the thread of this store. It may still queue a write, so the writer of the database ends afterwards.</summary>
     public void Dispose()
@@ -147,17 +166,24 @@ internal sealed class WholeCheckpointStore : IWholeCheckpoints, IDisposable
 
     private void Load(WholeMark mark, AccountBook accounts)
     {
-        using var file = new AccountFile(_folder, mark);
+        using var file = new AccountFile(_folder, mark, _database);
         file.Visit(accounts.Load);
     }
 
     private void SwitchTo(WholeMark mark, LedgerState state)
     {
+        if (_current is { IsAmended: true })
+            AmendedWords.Clear(_database);
+        Commit(mark, state);
+        if (_current is { } old)
+            _store.Delete(old.PathIn(_folder));
+        (_current, _hasFile) = (mark, true);
+    }
+
+    private void Commit(WholeMark mark, LedgerState state)
+    {
         mark.Put(_database);
         DatabaseStateStore.Stage(_database, state, []);
         _counters.Wrote(_database.Commit(_settings.IsSynced));
-        if (_current is { } old)
-            _store.Delete(old.PathIn(_folder));
-        _current = mark;
     }
 }

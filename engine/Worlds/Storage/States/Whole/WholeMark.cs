@@ -13,9 +13,14 @@ internal readonly record struct WholeMark(long Number, AccountSettings Accounts)
     /// <summary>How the names of files of accounts begin.</summary>
     public const string FilePrefix = "accounts-";
 
-    /// <summary>The version of the mark and of the file.</summary>
-    private const byte Version = 1;
+    /// <summary>The versions of the mark and of the file. A release that would overlook <see cref="AmendedWords"/> refuses the
+    /// second.</summary>
+    private const byte PlainVersion = 1, AmendedVersion = 2;
+
     private const int Size = 2 + (3 * sizeof(long));
+
+    /// <summary>Whether the database has <see cref="AmendedWords"/> for the file.</summary>
+    public bool IsAmended { get; init; }
 
     /// <summary>The key of the mark.</summary>
     public static ReadOnlySpan<byte> Key => "w"u8;
@@ -26,11 +31,14 @@ internal readonly record struct WholeMark(long Number, AccountSettings Accounts)
     {
         if (database.Get(Key) is not { } bytes)
             return null;
-        if (bytes.Length != Size || bytes[0] != Version)
+        if (bytes.Length != Size || bytes[0] is not (PlainVersion or AmendedVersion))
             throw new CorruptStoreException(folder, 0, "the state store is damaged: cannot read which file holds its accounts");
         var accounts = new AccountSettings(
             BinaryPrimitives.ReadInt64LittleEndian(bytes.AsSpan(2)), BinaryPrimitives.ReadInt64LittleEndian(bytes.AsSpan(10)));
-        return new WholeMark(BinaryPrimitives.ReadInt64LittleEndian(bytes.AsSpan(18)), accounts with { HasNonces = bytes[1] != 0 });
+        return new WholeMark(BinaryPrimitives.ReadInt64LittleEndian(bytes.AsSpan(18)), accounts with { HasNonces = bytes[1] != 0 })
+        {
+            IsAmended = bytes[0] == AmendedVersion,
+        };
     }
 
     /// <summary>The path of the file.</summary>
@@ -40,7 +48,7 @@ internal readonly record struct WholeMark(long Number, AccountSettings Accounts)
     public void Put(IKeyValueDatabase database)
     {
         Span<byte> bytes = stackalloc byte[Size];
-        (bytes[0], bytes[1]) = (Version, Accounts.HasNonces ? (byte)1 : (byte)0);
+        (bytes[0], bytes[1]) = (IsAmended ? AmendedVersion : PlainVersion, Accounts.HasNonces ? (byte)1 : (byte)0);
         BinaryPrimitives.WriteInt64LittleEndian(bytes[2..], Accounts.Count);
         BinaryPrimitives.WriteInt64LittleEndian(bytes[10..], Accounts.InitialBalance);
         BinaryPrimitives.WriteInt64LittleEndian(bytes[18..], Number);
