@@ -74,6 +74,23 @@ public sealed class OrderRuleTests
         Assert.InRange(plan.Bill.ArchivePrice / plan.Bill.PriceOf(BillKind.Storage), 0.9, 0.999);
     }
 
+    [Theory]
+    [InlineData(200)]
+    [InlineData(20_000)]
+    public void The_volumes_of_a_machine_are_together_no_faster_than_it_allows(double tps)
+    {
+        Plan plan = Cheapest(Load(Four, "storage.retention=1d"), tps, OnAws with { Survive = LossUnit.Organisation });
+
+        Deployment order = plan.Experiment.Deployment;
+        Assert.Contains(order.Containers, c => c.Volume is not null);
+        Assert.All(plan.Bill.Lines.Where(line => line.Type is not null), line =>
+        {
+            HostDisk[] disks = [line.Machine.Host!.Disk!, .. line.Machine.Containers.Select(c => c.Volume).OfType<HostDisk>()];
+            Assert.InRange(disks.Sum(disk => disk.Bandwidth!.Value.BytesPerSecond), 0, line.Type!.VolumeBandwidth.Value);
+            Assert.InRange(disks.Sum(disk => disk.ReadIops!.Value), 0, line.Type.VolumeIops.Value);
+        });
+    }
+
     [Fact]
     public void Logs_are_on_hard_disks_only_if_nothing_else_is_for_sale()
     {

@@ -21,6 +21,8 @@ internal sealed class DiskLoad(double bytes, double bandwidth, double reads, boo
 
     public double Bandwidth => bandwidth;
 
+    public double Reads => reads;
+
     /// <summary>The need in words.</summary>
     public string Words => $"{(maySpin ? "a disk" : "an SSD")} of {NumberFormat.DiskSize(bytes)} with {NumberFormat.ByteRate(bandwidth)} "
         + $"and {NumberFormat.Count(reads)} IOPS";

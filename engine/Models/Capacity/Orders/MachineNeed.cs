@@ -22,6 +22,9 @@ internal sealed class MachineNeed
 
     private const double NarrowBytesPerSecond = 5e9 / 8;
 
+    /// <summary>The limits of a machine are divided among its volumes in steps, so that few different offers have to be priced.</summary>
+    private const double ShareStep = 0.05;
+
     private readonly BilledMachine[] _hosts;
     private readonly Design _placed;
     private readonly PlanRules _rules;
@@ -46,6 +49,9 @@ internal sealed class MachineNeed
     public DiskLoad? Archive { get; private init; }
 
     private DiskLoad Disk { get; init; } = null!;
+
+    /// <summary>The most archives with a volume on one of the hosts.</summary>
+    private int ArchivesMax => _hosts.Max(host => host.Containers.Count(c => c.Volume is not null));
 
     /// <summary>Bytes per second in the busier direction.</summary>
     private double Nic { get; init; }
@@ -121,14 +127,13 @@ internal sealed class MachineNeed
             yield return waiting.Dequeue();
     }
 
-    /// <summary>The volumes that a machine can attach for an archive beside its disk, cheapest first.</summary>
+    /// <summary>The volumes that a machine can attach for an archive beside its disk, cheapest first. A simulation gives each volume its
+    /// full speed, so all volumes of a machine together get no more than the machine's limits.</summary>
     public DiskOffer[] ArchivesOn(MachineType type, DiskOffer disk)
     {
-        double taken = disk.Provisioned is null ? 0 : Math.Min(1, Disk.Bandwidth / type.VolumeBandwidth.Value);
-        return taken >= 1 ? [] : Archive!.Volumes(_list, taken > 0 ? type.VolumeBandwidth.Times(Tenths(1 - taken)) : type.VolumeBandwidth,
-            type.VolumeIops);
-
-        static double Tenths(double share) => Math.Max(0.05, Math.Floor(10 * share) / 10);
+        Rated Left(Rated limit, Rated taken) =>
+            limit.Times((disk.Provisioned is null ? 1 : WholeSteps(1 - (taken.Value / limit.Value))) / ArchivesMax);
+        return Archive!.Volumes(_list, Left(type.VolumeBandwidth, disk.Speed.Bandwidth), Left(type.VolumeIops, disk.Speed.Reads));
     }
 
     /// <summary>How many times too small the nearest machine is. One without a suitable disk counts as half the size.</summary>
@@ -175,6 +180,9 @@ internal sealed class MachineNeed
         };
     }
 
+    /// <summary>A share, rounded down to whole steps, and at least one step.</summary>
+    private static double WholeSteps(double share) => ShareStep * Math.Max(1, Math.Floor((share / ShareStep) + 1e-9));
+
     private static HostDisk DiskOf(DiskOffer disk) => disk.Speed.OnHost(new ByteCount((long)Math.Ceiling(disk.Bytes / 1e6) * 1_000_000));
 
     private static bool HasFlash(MachineList list) =>
@@ -192,7 +200,10 @@ internal sealed class MachineNeed
 
     private IEnumerable<DiskOffer> DisksOf(MachineType type)
     {
-        IEnumerable<DiskOffer> attached = Disk.Volumes(_list, type.VolumeBandwidth, type.VolumeIops);
+        Rated Own(Rated limit, Func<DiskLoad, double> need) => Archive is null ? limit
+            : limit.Times(WholeSteps(Math.Min(1 - ShareStep, (1 + need(Disk)) / (1 + need(Disk) + (ArchivesMax * need(Archive))))));
+        IEnumerable<DiskOffer> attached =
+            Disk.Volumes(_list, Own(type.VolumeBandwidth, load => load.Bandwidth), Own(type.VolumeIops, load => load.Reads));
         IEnumerable<DiskOffer> all = type.Local is { } own && Disk.UseOf(own) <= 1 ? attached.Prepend(own) : attached;
         return Archive is null ? all : all.Where(disk => ArchivesOn(type, disk).Length > 0);
     }
