@@ -1,5 +1,8 @@
-# The round `create-asset-8000` of the fixed-asset benchmark in Hyperledger's caliper-benchmarks: each transaction sends a new asset of
-# 8,000 bytes, at a fixed rate of 125 a second. Other rounds use other sizes. The network is our own choice.
+# The round `create-asset-8000` in benchmarks/api/fabric/fixed-tps-runs.yaml of Hyperledger's caliper-benchmarks: each transaction sends a
+# new asset of 8,000 bytes, at a fixed rate of 100 a second. The network is our own choice. These things differ from that round:
+# - Caliper's assets repeat one word, so they compress well. Ours do not compress, and need more disk.
+# - Each of Caliper's ten workers numbers its keys in sequence. Our keys are random, so the store merges more.
+# - Caliper's round lasts 300 s.
 schema: aurigraph.sim/1
 name: caliper-create-asset
 description: Caliper's creation of fixed assets of 8 KB on three validators, starting from an empty ledger
@@ -20,7 +23,7 @@ workload:
   records: { existing: 0 }
   mix:
     - { name: create-asset, share: 100%, writes: 0, records: { creates: 1, size: 8KB } }
-  stages: [ { rate: 125/s, for: rest } ]
+  stages: [ { rate: 100/s, for: rest } ]
 
 thresholds:
   - lost == 0
