@@ -24,7 +24,8 @@ internal static class CapacitySummary
         string subject = view.Scenarios.Count > 1 ? $"{view.Subject?.Label} with " : "";
         yield return Said(view.Study.Cases.Where(row => row.IsAsked).Select(row => new Fact("what if", subject + CaseWords.Sentence(row))));
         yield return Said(view.Study.Unfinished.Select(s => new Fact("unfinished", Estimate(s))));
-        yield return Said(view.Scenarios.Where(s => s.Capacity.Horizon is { Holds: false } || view.Study.RequiresHorizon)
+        yield return Said(view.Scenarios
+            .Where(s => s.Capacity.Horizon is { Holds: false } or { NoRoomForSnapshot: not null } || view.Study.RequiresHorizon)
             .Select(s => new Fact("horizon", $"{s.Label} {s.Capacity.Horizon?.Sentence ?? "sustains no load"}")));
         if (view.Study.ServiceLevelReason.Length > 0)
             yield return Said(new Fact("service level", ServiceLevel.Explained(view.Study)));

@@ -1,5 +1,6 @@
 using System.Text.Json.Nodes;
 using Aurigraph.Capacity.Horizons;
+using Aurigraph.Experiment;
 
 namespace Aurigraph.Reports.Horizons;
 
@@ -14,6 +15,7 @@ public static class HorizonDocument
         {
             ["seconds"] = verdict.Horizon.Seconds,
             ["tps"] = verdict.Tps,
+            ["meanTps"] = Rounded(verdict.MeanShare * verdict.Tps),
             ["holds"] = verdict.Holds,
             ["holdsForSeconds"] = Rounded(verdict.HoldsForSeconds),
             ["sentence"] = verdict.Sentence,
@@ -31,7 +33,10 @@ public static class HorizonDocument
                 ["logBytes"] = Math.Round(disk.LogBytes),
                 ["stateBytes"] = Math.Round(disk.StateBytes),
                 ["archiveBytes"] = Math.Round(disk.ArchiveBytes),
+                ["snapshotBytes"] = Math.Round(disk.SnapshotBytes),
             }),
+            ["snapshot"] = SnapshotOf(verdict.Snapshot),
+            ["snapshotFitsForSeconds"] = Rounded(verdict.NoRoomForSnapshot?.Seconds),
             ["memory"] = List(verdict.Memory, memory => new JsonObject
             {
                 ["container"] = memory.Container,
@@ -53,6 +58,15 @@ public static class HorizonDocument
             },
         };
     }
+
+    /// <summary>The transfer of a snapshot; null for none.</summary>
+    internal static JsonObject? SnapshotOf(SnapshotModel? snapshot) => snapshot is null ? null : new JsonObject
+    {
+        ["bytes"] = Math.Round(snapshot.Bytes),
+        ["seconds"] = Rounded(snapshot.Seconds),
+        ["limit"] = snapshot.Limit.ToString().ToLowerInvariant(),
+        ["catchesUp"] = snapshot.CatchesUp,
+    };
 
     private static JsonArray List<T>(IEnumerable<T> items, Func<T, JsonNode> write) => new([.. items.Select(write)]);
 

@@ -28,6 +28,7 @@ internal static class OrderReport
             new(design.Trial is null ? "calculated" : "simulated", OrderWords.Simulation(order)),
             new("memory", OrderWords.Memory(design)),
             new("clients", OrderWords.Clients(design)),
+            new("snapshot", SnapshotWords.IsLong(design) ? SnapshotWords.Time(design) : ""),
             .. OrderRisks.Foremost(design, answer.Rules).Select(risk => new Fact("risk", risk)),
         ]));
     }
@@ -37,7 +38,8 @@ internal static class OrderReport
     [
         Facts.OfSummary(OrderRisks.Of(order.Design, answer.Rules).Except(OrderRisks.Foremost(order.Design, answer.Rules))
             .Select(risk => new Fact("risk", risk))),
-        Facts.OfSummary(Conditions(order)),
+        Facts.OfSummary(
+            Said([.. Conditions(order), new("snapshot", SnapshotWords.IsLong(order.Design) ? "" : SnapshotWords.Time(order.Design))])),
         .. Tables(answer, order).Prepend(OrderTables.Predictions(order)).Select(table => new Section(table)),
     ];
 
@@ -53,7 +55,11 @@ internal static class OrderReport
             Note = $"Not priced: {string.Join(", ", bill.Unpriced)}.",
         };
         string[] risks = [.. OrderRisks.Of(design, answer.Rules)];
-        Fact[] use = Said([new("Memory", OrderWords.Memory(design)), new("Clients", OrderWords.Clients(design))]);
+        Fact[] use = Said(
+        [
+            new("Memory", OrderWords.Memory(design)), new("Clients", OrderWords.Clients(design)),
+            new("Snapshot", SnapshotWords.Time(design)),
+        ]);
         yield return Columns(new Box(table), Figure.Of(PlacementDrawing.Of(bill)));
         yield return Columns(new Box(OrderTables.Predictions(order), new Facts(use)),
             new Box(new Heading("What could go wrong"), new Bullets(risks.Take(RisksShown))));

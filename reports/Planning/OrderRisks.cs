@@ -19,8 +19,10 @@ internal static class OrderRisks
     /// <summary>The highest use of a resource with which a design above that rate has been confirmed.</summary>
     private const double ConfirmedUtilisation = 0.5;
 
-    /// <summary>The risks that even a short summary must name: the worst one, and a margin that is known to be too small.</summary>
-    public static IEnumerable<string> Foremost(Plan design, PlanRules rules) => Of(design, rules).Take(1).Union(ThinMargin(design, rules));
+    /// <summary>The risks that even a short summary must name: the worst one, a node that cannot be restored, and a margin that is known to
+    /// be too small.</summary>
+    public static IEnumerable<string> Foremost(Plan design, PlanRules rules) =>
+        Of(design, rules).Take(1).Union(SnapshotWords.Risks(design)).Union(ThinMargin(design, rules));
 
     /// <summary>Whole sentences, the worst first: losing data, then stopping, then missing the target. There is at least one.</summary>
     public static IEnumerable<string> Of(Plan design, PlanRules rules)
@@ -41,8 +43,8 @@ internal static class OrderRisks
         }
         if (Tolerance.Indispensable(design.Experiment).ToList() is [_, ..] stoppers)
             yield return $"The loss of {OrderWords.AnyOf(stoppers)} stops the network{Spare(deployment)}.";
-        foreach (string margin in ThinMargin(design, rules))
-            yield return margin;
+        foreach (string risk in SnapshotWords.Risks(design).Concat(ThinMargin(design, rules)))
+            yield return risk;
         if (ArchiveWords.Refill(design) is { Length: > 0 } refill)
             yield return refill;
         if (TcpBuffers.Of(design.Experiment, design.Target.Tps) is { } buffers)

@@ -49,7 +49,7 @@ public static class PlanDocument
             ["orderableTps"] = answer.HighestOrder?.Target.Tps,
             ["refuted"] = answer.Refuted is { Trial: { } trial } refuted
                 ? new JsonObject { ["tps"] = refuted.Target.Tps, ["failure"] = DesignWords.Failure(trial) } : null,
-            ["hints"] = Texts([.. answer.Hints.Append(PlanReport.PayingTwice(answer)).OfType<string>()]),
+            ["hints"] = Texts([.. answer.Hints.Append(PlanReport.PayingTwice(answer)).OfType<string>(), .. answer.NodeRefusals]),
             ["frontier"] =
                 new JsonArray([.. answer.Frontier.Select(p => new JsonObject { ["tps"] = p.Limit?.Tps, ["price"] = p.PricePlanned })]),
             ["draws"] = Draws(plan),
@@ -106,6 +106,7 @@ public static class PlanDocument
         ["committedTps"] = plan.Trial?.Result.Throughput.CommittedTps,
         ["finalityP95"] = plan.Trial?.Result.Finality.P95,
         ["horizon"] = plan.Trial?.Horizon is { } horizon ? HorizonDocument.Of(horizon) : null,
+        ["snapshot"] = HorizonDocument.SnapshotOf(plan.Snapshot),
         ["losses"] = new JsonArray([.. (plan.Trial?.Losses ?? []).Select(l => new JsonObject
         {
             ["lost"] = l.Lost, ["gapMs"] = l.GapMs, ["recoveryMs"] = l.Recovery.Milliseconds, ["committedTps"] = l.CommittedTps,

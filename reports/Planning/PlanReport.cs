@@ -59,15 +59,23 @@ public static class PlanReport
     {
         if (PayingTwice(answer) is { } warning)
             yield return warning;
-        if (RecordLoad.Of(answer.Scenario) is { Creates: > 0 } records)
+        foreach (string refusal in answer.NodeRefusals)
+            yield return refusal;
+        if (answer.Scenario.Workload.MeanShare is < 1 and double share)
+        {
+            yield return $"the target is the peak, and disks fill at the mean of {NumberFormat.Short(share * answer.First.Target.Tps)} "
+                + "TPS; workload.meanShare sets that mean";
+        }
+        if (RecordLoad.Of(answer.Scenario) is { Growth: > 0 } records)
         {
             string age = NumberFormat.Span(answer.Rules.HorizonOfBill(answer.Scenario).Seconds);
-            yield return $"designs must hold the {NumberFormat.DiskSize(records.StoredBytes)} of records that the target creates in {age}; "
+            string which = answer.Rules.AddedRecordsAtStart > 0 ? $"the ledger has after another {age}" : $"the target creates in {age}";
+            yield return $"designs must hold the {NumberFormat.DiskSize(records.StoredBytes)} of records that {which}; "
                 + "--horizon sets that age";
         }
         if ((answer.Order?.Obstacle ?? answer.First.Obstacle)?.Condition is { } condition)
             yield return $"the target needs {condition}";
-        Plan shown = answer.Order?.Design ?? answer.Nearest ?? answer.First;
+        Plan shown = answer.Shown;
         if (TcpBuffers.Of(shown.Experiment, shown.Target.Tps) is { } buffers)
             yield return $"the design needs larger TCP buffers than Linux's defaults; {buffers.Remedy}";
         if (answer.IsOutOfTime)

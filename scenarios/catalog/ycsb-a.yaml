@@ -1,5 +1,6 @@
 # Workload A of the Yahoo! Cloud Serving Benchmark: heavy updates. Source: workloads/workloada and the defaults of YCSB's core workload.
-# A record has ten fields of 100 bytes, an update sends one field, and records are chosen by a Zipf distribution.
+# A record has ten fields of 100 bytes, and an update sends one field. YCSB's ScrambledZipfianGenerator chooses among ten billion ranks and
+# hashes them onto the records, so the hottest record gets 3.8 % of the requests, and about half of them are spread evenly.
 # Here, a read is a transaction that the validators order. The network, the rate and the number of records are our own choices.
 schema: aurigraph.sim/1
 name: ycsb-a
@@ -17,7 +18,7 @@ storage: { state: memory, cache: 64MB }
 
 workload:
   accounts: { count: 10K, skew: { zipf: 0.99 } }
-  records: { existing: 200K }
+  records: { existing: 200K, ranks: 10000M }
   mix:
     - { name: read, share: 50%, size: 128B, writes: 0, records: { reads: 1, size: 1KB } }
     - { name: update, share: 50%, size: 228B, writes: 0, records: { changes: 1, size: 1KB } }

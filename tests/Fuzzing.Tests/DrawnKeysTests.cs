@@ -10,7 +10,8 @@ public sealed partial class DrawnKeysTests
     [
         ("Seeds select only one application, which has one earlier version.", ["application", "execution.earlierVersions[].version"]),
         ("It describes or judges a run, and no node sees it.",
-            ["schema", "description", "warmup", "thresholds", "safety", "capsule", "deployment.name", "machine.uncertainty"]),
+            ["schema", "description", "warmup", "thresholds", "safety", "capsule", "deployment.name", "machine.uncertainty",
+                "workload.meanShare"]),
         ("It is another way to write a time that is drawn.", ["workload.mix[].cpu("]),
         ("Every simulated seed needs it, or could pass without executing anything.", ["simulation.closing"]),
         ("It has only one value in this version.", ["consensus.groups"]),

@@ -1,4 +1,6 @@
+using Aurigraph.Experiment;
 using Aurigraph.Rollout.Tests.Running;
+using Aurigraph.Scenarios;
 
 namespace Aurigraph.Rollout.Tests;
 
@@ -15,6 +17,18 @@ public sealed class RolloutWarningsTests
 
         Assert.StartsWith(warning, Assert.Single(RolloutWarnings.Of(rollout.Experiment)), StringComparison.Ordinal);
         Assert.Contains($"\n- {warning}", rollout.Files["README.md"], StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void Limits_for_which_a_node_would_refuse_to_start_are_named()
+    {
+        ExperimentDefinition tooLarge = ScenarioReader
+            .Read("quickstart", ["workload.accounts.count=150M", "deployment.containers[2].memory=40MB"]).Experiment!;
+
+        string[] refusals = [.. RolloutWarnings.Of(tooLarge).Where(w => w.StartsWith("`node` refuses", StringComparison.Ordinal))];
+
+        Assert.Contains(refusals, refusal => refusal.Contains("at most 100000000", StringComparison.Ordinal));
+        Assert.Contains(refusals, refusal => refusal.Contains("slim-container-1", StringComparison.Ordinal));
     }
 
     [Fact]

@@ -1,7 +1,9 @@
 using Assets;
+using Aurigraph.Applications;
 using Aurigraph.Applications.Mixes;
 using Aurigraph.Experiment;
 using Aurigraph.Scenarios.Hosting;
+using Aurigraph.Units;
 
 namespace Aurigraph.Scenarios.Tests;
 
@@ -10,6 +12,7 @@ public sealed class RecordMixTests
 {
     private const string Changes = "{name: a, share: 100%, writes: 0, records: {changes: 1, size: 1KB}}";
     private const string Creates = "{name: a, share: 100%, writes: 0, records: {creates: 1, size: 1KB}}";
+    private const string Deletes = "{name: a, share: 100%, writes: 0, records: {deletes: 1, size: 1KB}}";
 
     [Fact]
     public void A_kind_carries_its_values_and_survives_being_resolved()
@@ -32,6 +35,7 @@ public sealed class RecordMixTests
     [InlineData("{name: a, share: 100%, records: {reads: 9, size: 1MB}}", "seed=1", "", "fewer or smaller records")]
     [InlineData("{name: a, share: 100%, size: 90B, records: {reads: 1, size: 1KB}}", "seed=1", "[0].size", "and 1 record has from 110B")]
     [InlineData(Changes, "workload.records.existing=0", "[0].records", "raise `workload.records.existing`")]
+    [InlineData(Deletes, "workload.records.existing=0", "[0].records", "raise `workload.records.existing`")]
     [InlineData(Changes, "storage.engine=memory", "", "need a database")]
     [InlineData(Changes, "live.protocolVersion=6", "", "protocol version 7")]
     public void Wrong_records_are_named_with_their_remedy(string kinds, string setting, string path, string words)
@@ -49,6 +53,64 @@ public sealed class RecordMixTests
 
         Assert.NotEqual(NameOf(Changes), NameOf(Changes.Replace("1KB", "2KB", StringComparison.Ordinal)));
         Assert.Equal(NameOf(Changes), NameOf(Changes.Replace("writes: 0", "cpu: 5us", StringComparison.Ordinal)));
+    }
+
+    [Fact]
+    public void Only_a_mix_that_deletes_says_so_in_its_name_and_its_resolved_scenario()
+    {
+        Assert.Equal("mix-1-1-1000-1000", Read(Creates).Experiment!.Application!.Name);
+        Assert.DoesNotContain("deletes", Read(Creates).ResolvedYaml, StringComparison.Ordinal);
+        ScenarioReading again = ScenarioReader.ReadText(Read(Deletes).ResolvedYaml, "again.yaml");
+        Assert.Equal("mix-1-1-1000-1000-deletes", again.Experiment!.Application!.Name);
+    }
+
+    [Theory]
+    [InlineData("creates: 1, deletes: 1, size: 1KB", "reads: 1, size: 1KB", 0)]
+    [InlineData("creates: 1, size: 1KB", "deletes: 3, size: 1KB", 0)]
+    [InlineData("creates: 3, size: 1KB", "deletes: 1, size: 1KB", 1_016)]
+    [InlineData("creates: 1, deletes: 1, size: 100B", "creates: 1, size: 8KB", 4_008)]
+    public void A_ledger_grows_by_what_is_created_and_not_deleted(string one, string other, double bytesPerTransaction)
+    {
+        ExperimentDefinition young = Read($"{{name: a, share: 50%, records: {{{one}}}}}, {{name: b, share: 50%, records: {{{other}}}}}")
+            .Experiment!;
+
+        double grown = RecordLoad.Of(RecordLoad.After(young, 1e6))!.StoredBytes - RecordLoad.Of(young)!.StoredBytes;
+
+        Assert.Equal(1e6 * bytesPerTransaction, grown, tolerance: 1);
+    }
+
+    [Fact]
+    public void A_deletion_reads_an_old_record_and_writes_only_its_key()
+    {
+        RecordStore store = StoreOf(Deletes, "workload.records.existing=400K").Records!;
+
+        Assert.InRange(store.Misses, 0.9, 1);
+        Assert.Equal(RecordStandIns.KeyBytes, store.BytesPerTransaction);
+    }
+
+    [Theory]
+    [InlineData("ycsb-a")]
+    [InlineData("ycsb-b")]
+    public void Loads_with_the_name_of_YCSB_have_its_hottest_key_and_its_cache_misses(string name)
+    {
+        const int Blocks = 15_000, RecordsPerBlock = 4, Lookups = 200_000;
+        Accounts accounts = ScenarioReader.Read(name, []).Experiment!.Workload.Accounts;
+        TransactionDraft draft = LoadDrafts.For(accounts, new SeededGenerator(1));
+        long[] records = [.. Enumerable.Range(0, 2 * Lookups).Select(_ => draft.NextRecord())];
+        (LinkedList<long> recent, Dictionary<long, LinkedListNode<long>> cached) = ([], []);
+        bool Misses(long record)
+        {
+            bool isCached = cached.Remove(record / RecordsPerBlock, out LinkedListNode<long>? block);
+            if (isCached || (cached.Count == Blocks && cached.Remove(recent.Last!.Value, out block)))
+                recent.Remove(block!);
+            cached[record / RecordsPerBlock] = recent.AddFirst(record / RecordsPerBlock);
+            return !isCached;
+        }
+
+        bool[] missed = [.. records.Select(Misses)];
+
+        Assert.Equal(0.038, (double)records.CountBy(record => record).Max(record => record.Value) / records.Length, tolerance: 0.002);
+        Assert.Equal(0.48, (double)missed[Lookups..].Count(isMiss => isMiss) / Lookups, tolerance: 0.03);
     }
 
     [Theory]

@@ -49,6 +49,9 @@ public sealed class TransactionDraft
     /// <summary>Draws for <see cref="NextRecord"/>; null if <see cref="RecordCount"/> is 0.</summary>
     internal Func<long>? RecordDraw { get; init; }
 
+    /// <summary>The records that a mix creates and deletes; null unless it deletes any.</summary>
+    internal ExpiringRecords? Expiring { get; set; }
+
     /// <summary>What has been made so far. The next change of the draft invalidates it.</summary>
     internal Transaction Made => new()
     {

@@ -3,6 +3,7 @@ using Aurigraph.Rollout.Addresses;
 using Aurigraph.Rollout.Gateway;
 using Aurigraph.Rollout.Hosts;
 using Aurigraph.Rollout.Services;
+using Aurigraph.Testbed.Sessions;
 using Aurigraph.Units;
 
 namespace Aurigraph.Rollout;
@@ -17,6 +18,7 @@ public static class RolloutWarnings
         ArgumentNullException.ThrowIfNull(experiment);
         return
         [
+            .. NodeRefusals.Limits(experiment).Select(refusal => $"{refusal}."),
             .. OfGateways(experiment), .. OfDisks(experiment.Deployment), .. OfRoom(experiment), .. OfKernel(experiment),
             .. OfServers(new ServicePlan(experiment), experiment.Live.Services), .. OfRecords(experiment),
         ];

@@ -86,7 +86,7 @@ public sealed class NodeSettingsBuilder
         StreamWindow = new(_constants.Of(NodeConstant.StreamWindowBytes, LoadWindows.OfStream(_experiment, container).Bytes)),
         RecordBytesPerTransaction = _experiment.RecordLimits().HasRecords
             ? StoreModel.Of(_experiment, container).Records?.WaitingBytesPerTransaction ?? 0 : 0,
-        StateSize = new((whole?.Bytes ?? _experiment.Storage.DataSize.Bytes) + (long)(RecordLoad.Of(_experiment)?.StoredBytes ?? 0)),
+        StateSize = new(SnapshotModel.SizeOf(_experiment, container)),
         Frames = _frames,
         Replica = Replica(container, index),
         Origin = Origin(container),

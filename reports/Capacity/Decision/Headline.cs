@@ -84,8 +84,8 @@ internal static class Headline
     private static string WithAge(Standing subject) => subject.Aged switch
     {
         null => "",
-        { Tps: <= 0 } aged => $" That is for a new ledger: {aged.When}, its state is too large for any load.",
-        var aged => $" That is for a new ledger, and falls to about {LoadWords.About(aged.Tps)} TPS {aged.When}.",
+        { Tps: <= 0 } aged => $" That is for {aged.Start}: {aged.When}, its state is too large for any load.",
+        var aged => $" That is for {aged.Start}, and falls to about {LoadWords.About(aged.Tps)} TPS {aged.When}.",
     };
 
     private static string Compared(double ratio) => ratio switch

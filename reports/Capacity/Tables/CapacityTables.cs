@@ -168,7 +168,7 @@ internal static class CapacityTables
             [.. view.Scenarios.SelectMany(s => s.Capacity.Curves.Where(c => c.Name == name).Select(c => (s, c)))];
         bool isAge = name == Ageing.CurveName;
         string drawn = isAge
-            ? "The highest load as the state grows. It was simulated for a new ledger and at the horizon; the ages between are estimates"
+            ? "The highest load as the state grows. It was simulated at the start and at the horizon; the ages between are estimates"
             : $"{curves[0].Curve.OutputLabel} against {curves[0].Curve.InputLabel}, simulated";
         // Ages run from seconds to years, so no single unit fits them all.
         string Input(double x) => isAge ? NumberFormat.Span(TimeSpan.FromDays(x).TotalSeconds) : NumberFormat.Short(x);
@@ -186,10 +186,12 @@ internal static class CapacityTables
     private static string Growth(ScenarioView scenario, CapacityCurve curve)
     {
         (double tps, double seconds) = (curve.Level ?? 0, TimeSpan.FromDays(curve.Points[^1].X).TotalSeconds);
-        string state = RecordLoad.Of(new Ageing(scenario.Capacity.Experiment, tps).At(seconds)) is { } records
+        ExperimentDefinition steady = MeanLoad.For(scenario.Capacity.Experiment, tps, scenario.Capacity.Experiment);
+        double mean = tps * (steady.Workload.MeanShare ?? 1);
+        string state = RecordLoad.Of(new Ageing(steady, tps).At(seconds)) is { } records
             ? $"has {NumberFormat.Short(records.Count)} records, which take {NumberFormat.Bytes(records.StoredBytes)}"
             : "has more accounts";
-        return $"After {NumberFormat.Span(seconds)} at {NumberFormat.Short(tps)} TPS, {scenario.Label} {state}.";
+        return $"After {NumberFormat.Span(seconds)} at {NumberFormat.Short(mean)} TPS, {scenario.Label} {state}.";
     }
 
     /// <summary>The verdict as text.</summary>

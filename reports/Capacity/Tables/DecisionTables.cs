@@ -133,8 +133,9 @@ internal static class DecisionTables
     {
         if (scenario.Horizon is not { Disks: [var fullest, ..] } horizon)
             return NumberFormat.Nothing;
-        if (horizon.Ends is [var end, ..])
-            return $"After {NumberFormat.Span(end.Seconds)}, {end.Cause}.";
+        HorizonEnd[] ends = [.. horizon.Ends.Take(1).Append(horizon.NoRoomForSnapshot).OfType<HorizonEnd>().OrderBy(end => end.Seconds)];
+        if (ends.Length > 0)
+            return string.Join(' ', ends.Select(end => $"After {NumberFormat.Span(end.Seconds)}, {end.Cause}."));
         string span = NumberFormat.Span(horizon.Horizon.Seconds);
         DiskOutlook? filling = scenario.Experiment.Storage.Retention is not null ? null
             : horizon.Disks.Where(disk => disk is { Size: not null, ArchiveBytes: > 0 }).MinBy(HorizonsUntilFull);

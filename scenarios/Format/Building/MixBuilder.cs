@@ -27,7 +27,7 @@ internal static class MixBuilder
 
     private static RecordUse RecordsOf(KeyValues? records) => records is null ? default : new RecordUse(
         records.Get(MixKeys.RecordReads), records.Get(MixKeys.RecordChanges), records.Get(MixKeys.RecordCreates),
-        RecordStandIns.KeyBytes, (int)records.Get(MixKeys.RecordSize).Bytes);
+        RecordStandIns.KeyBytes, (int)records.Get(MixKeys.RecordSize).Bytes) { Deletes = records.GetOr(MixKeys.RecordDeletes, 0) };
 
     /// <summary>Unless its size is stated, a transaction is large enough for the values that it writes.</summary>
     private static TransactionKind KindOf(KeyValues values, ByteCount size, double allShares)

@@ -36,6 +36,7 @@ internal static class WorkloadBuilder
         Operations = workload.Get(WorkloadKeys.Operations).Group is { } operations ? Operations(operations) : null,
         QueriesPerTransaction = QueriesOf(workload),
         Stages = Stages(workload.Get(WorkloadKeys.Stages), loadTime),
+        MeanShare = workload.TryGet(WorkloadKeys.MeanShare, out double meanShare) ? meanShare : null,
     };
 
     private static Accounts Accounts(KeyValues accounts, KeyValues? records) =>
@@ -45,6 +46,7 @@ internal static class WorkloadBuilder
             Existing = accounts.Get(WorkloadKeys.AccountsExisting),
             Records = records?.Get(WorkloadKeys.RecordsExisting) ?? Experiment.Accounts.UsualRecords,
             AddedRecords = records?.GetOr(WorkloadKeys.RecordsAdded, 0) ?? 0,
+            RecordRanks = records?.GetOr(WorkloadKeys.RecordRanks, 0) ?? 0,
         };
 
     /// <summary>Adds an error if clients that send transactions again could pay twice.</summary>

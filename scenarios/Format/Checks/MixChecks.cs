@@ -76,10 +76,11 @@ internal static class MixChecks
     {
         if (kind.Records.Named is 0 or > RecordLimits.KeysCeiling)
         {
-            yield return Invariant($"`{kind.Name}` names {kind.Records.Named} records; let its `reads`, `changes` and `creates` add up to ")
-                + $"a number from 1 to {RecordLimits.KeysCeiling}";
+            yield return Invariant($"`{kind.Name}` names {kind.Records.Named} records; let its `reads`, `changes`, `creates` and ")
+                + $"`deletes` add up to a number from 1 to {RecordLimits.KeysCeiling}";
         }
-        if (kind.Records.Reads + kind.Records.Changes > 0 && experiment.Workload.Accounts.Records == 0)
+        bool deletesExisting = kind.Records.Deletes > 0 && experiment.Workload.Mix!.Mean(other => other.Records.Creates) == 0;
+        if ((kind.Records.Reads + kind.Records.Changes > 0 || deletesExisting) && experiment.Workload.Accounts.Records == 0)
             yield return $"`{kind.Name}` uses existing records, but there are none; raise `workload.records.existing`";
     }
 

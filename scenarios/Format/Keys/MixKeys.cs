@@ -44,12 +44,15 @@ internal static class MixKeys
 
     public static readonly Key<int> RecordCreates = RecordCount("creates", "Number of records that it adds, which makes the state grow.");
 
+    public static readonly Key<int> RecordDeletes = new("deletes", Quantities.Integer.Between(0, RecordLimits.KeysCeiling),
+        "Number of old records that it deletes. The state grows only by what the load creates beyond that.") { DefaultNote = "`0`" };
+
     public static readonly Key<ByteCount> RecordSize = new("size",
         Quantities.Size.Between(new ByteCount(1), new ByteCount(RecordLimits.ValueBytesCeiling)),
         "Size of the value of each of these records.") { IsRequired = true };
 
     public static readonly Key<KeyValues> Records = new("records",
-        new GroupShape("a kind's use of records", RecordReads, RecordChanges, RecordCreates, RecordSize) { Flow = true },
+        new GroupShape("a kind's use of records", RecordReads, RecordChanges, RecordCreates, RecordDeletes, RecordSize) { Flow = true },
         "The records that it uses, in addition to its accounts.") { DefaultNote = "none" };
 
     public static readonly Key<IReadOnlyList<ListItem<KeyValues>>> Mix = new("mix",

@@ -136,8 +136,12 @@ internal static class WorkloadKeys
         new QuantityShape<long>(Unit.Count, d => (long)d, v => v).AtMost(Experiment.Accounts.AddedRecordsMax),
         "Number of records that the load has added since then. Use it to project an older ledger; real nodes ignore it.")
     { DefaultNote = "`0`" };
+    public static readonly Key<long> RecordRanks = new("ranks",
+        new QuantityShape<long>(Unit.Count, d => (long)d, v => v).AtMost(Experiment.Accounts.AddedRecordsMax),
+        "Number of ranks that `workload.accounts.skew` is distributed over for records. The use of the ranks beyond the number of " +
+        "records is spread evenly over all records. YCSB has ten billion ranks.") { DefaultNote = "the number of records" };
     public static readonly Key<KeyValues> Records = new("records",
-        new GroupShape("the records group", RecordsExisting, RecordsAdded) { Flow = true },
+        new GroupShape("the records group", RecordsExisting, RecordsAdded, RecordRanks) { Flow = true },
         "The records of a mix or of your own application.") { DefaultNote = "1,000 records, if the load uses any" };
     public static readonly Key<Either<string>> Operations = new("operations", new EitherShape<string>(NoneAlone, OperationKeys.Group),
         "Clients of a small key-value store on the validators, in addition to the transactions. Any validator answers reads, " +
@@ -150,7 +154,10 @@ internal static class WorkloadKeys
         "Queries of balances, which clients send to the admitting nodes over their protocol.") { DefaultNote = "none" };
     public static readonly Key<IReadOnlyList<ListItem<KeyValues>>> Stages = new("stages", new ListShape<KeyValues>(Stage, 1, 1_000),
         "Offered load over time. The stages start at 0 and must cover `warmup` and `duration`.") { IsRequired = true };
+    public static readonly Key<double> MeanShare = new("meanShare", Quantities.Probability.Positive(),
+        "The mean load of a day, as a share of the peak. In `capacity`, `plan` and `rollout`, records and archives grow at that rate. " +
+        "It does not change a run.") { DefaultNote = "what the stages and the trace show" };
 
     public static readonly GroupShape Group = new("the workload group", TransactionSize, Arrival, Retry, Client, SubmitTo, Imbalance,
-        Accounts, Records, MixKeys.Mix, Queries, Operations, Stages);
+        Accounts, Records, MixKeys.Mix, Queries, Operations, Stages, MeanShare);
 }

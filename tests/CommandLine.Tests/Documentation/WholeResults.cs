@@ -77,7 +77,8 @@ internal static class WholeResults
             {
                 FallbackReason = "text",
                 Confirmation = new() { Overload = confirming, Steady = confirming },
-                RetryOverload = new(outage, outage), ClaimMode = [new("Text", 1)], Horizon = SampleDecisions.Horizon,
+                RetryOverload = new(outage, outage), ClaimMode = [new("Text", 1)],
+                Horizon = SampleDecisions.Horizon with { Snapshot = new(1, 1, Experiment.SnapshotLimit.Rate) },
                 Experiment = s.Experiment with
                 {
                     Application = new Bank.SmallBank(),

@@ -18,8 +18,9 @@ public sealed class NodeRefusalsTests
     [InlineData(null, "live.basePort=9000", "workload.submitTo=leader", "faults=[{ at: 1s, slow: leader, cpu: 50%, for: 1s }]")]
     [InlineData(null, "live.listen=0.0.0.0", "live.secret=cluster.secret")]
     [InlineData(null, "live.listen=127.0.0.1")]
-    [InlineData(null, "workload.transactionSize=16B")]
-    public void A_scenario_for_nodes_that_they_would_refuse_gets_a_warning(string? cause, params string[] overrides)
+    [InlineData("workload.transactionSize", "workload.transactionSize=16B")]
+    [InlineData("at most 100000000", "workload.accounts.count=150M")]
+    public void A_scenario_that_nodes_would_refuse_gets_a_warning(string? cause, params string[] overrides)
     {
         ScenarioReading reading = ScenarioReader.ReadText(Plain, "plain.yaml", overrides);
         Assert.Empty(reading.Errors);

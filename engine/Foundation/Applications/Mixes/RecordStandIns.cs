@@ -7,8 +7,8 @@ namespace Aurigraph.Applications.Mixes;
 
 /// <summary>The built-in application for a mix with records. A call pays as in <see cref="Payments"/>, reads its records, and gives each
 /// record that it writes a new value. That value depends on all records that it has read, so a wrong order of calls changes the state.
-/// <para>After the three numbers of a payment, the data has the size of the values and a seed for them. Values do not compress.</para>
-/// </summary>
+/// <para>After the three numbers of a payment, the data has the size of the values and a seed for them. Values do not compress. In a mix
+/// that deletes, the upper half of the size says how many of the last written keys the call deletes.</para></summary>
 /// <param name="mix">A mix in which some kind has records.</param>
 /// <param name="spend">Keeps the calling thread busy for a CPU time; null to spend none.</param>
 public sealed class RecordStandIns(TransactionMix mix, Action<Duration>? spend = null) : IApplication
@@ -20,13 +20,15 @@ public sealed class RecordStandIns(TransactionMix mix, Action<Duration>? spend =
     private const int SizeAt = 3, SeedAt = 4;
 
     private readonly Payments _payments = new(mix, spend);
+    private readonly bool _deletes = mix.Kinds.Any(kind => kind.Records.Deletes > 0);
 
     /// <summary>The mix that it generates.</summary>
     public TransactionMix Mix => mix;
 
     /// <summary>Has everything of the mix that decides the state or the result of a call. So nodes refuse the peers and the data folders of
     /// a mix that differs in that.</summary>
-    public string Name => string.Create(CultureInfo.InvariantCulture, $"mix-{mix.Kinds.Count}-{KeysMax}-{RecordBytesMax}-{InitialBytes}");
+    public string Name => string.Create(CultureInfo.InvariantCulture, $"mix-{mix.Kinds.Count}-{KeysMax}-{RecordBytesMax}-{InitialBytes}")
+        + (_deletes ? "-deletes" : "");
 
     /// <inheritdoc/>
     public int Version => 1;
@@ -70,15 +72,17 @@ public sealed class RecordStandIns(TransactionMix mix, Action<Duration>? spend =
     {
         _payments.Generate(draft, amount, minimum);
         RecordUse records = mix.Kinds[draft.Kind].Records;
+        if (_deletes)
+            (draft.Expiring ??= new ExpiringRecords(draft.RecordCount, draft.Draws)).Begin();
         NameRecords(records, draft);
-        draft.Add(records.ValueBytes);
+        draft.Add(records.ValueBytes + ((long)Math.Round(records.Deletes) << 32));
         draft.Add(draft.Draws.NextInt64(long.MaxValue));
     }
 
     /// <inheritdoc/>
     public bool Execute(Transaction transaction, AccountValues values)
     {
-        long size = transaction.Number(SizeAt);
+        (long size, int puts) = WritesOf(transaction);
         if (size < 0 || size > RecordBytesMax)
             throw new ArgumentException($"A value has from 0 to {RecordBytesMax} bytes.", nameof(transaction));
         if (!_payments.Execute(transaction, values))
@@ -87,20 +91,24 @@ public sealed class RecordStandIns(TransactionMix mix, Action<Duration>? spend =
         foreach (string key in transaction.ReadKeys)
             seed = Mixed(seed, values.Get(key));
         byte[] buffer = ArrayPool<byte>.Shared.Rent((int)size);
-        foreach (string key in transaction.WriteKeys)
+        foreach (string key in transaction.WriteKeys[..puts])
         {
             Fill(buffer.AsSpan(0, (int)size), seed = Mixed(seed, values.Get(key)));
             values.Put(key, buffer.AsSpan(0, (int)size));
         }
         ArrayPool<byte>.Shared.Return(buffer);
+        foreach (string key in transaction.WriteKeys[puts..])
+            values.Delete(key);
         return true;
     }
 
     /// <inheritdoc/>
     public bool InvariantHolds(Transaction transaction, AccountValues before, AccountValues after)
     {
-        long size = transaction.Number(SizeAt);
-        return before.Total == after.Total && transaction.WriteKeys.ToArray().All(key => after.Get(key).Length == size);
+        (long size, int puts) = WritesOf(transaction);
+        string[] deleted = [.. transaction.WriteKeys[puts..]];
+        return before.Total == after.Total
+            && transaction.WriteKeys.ToArray().All(key => deleted.Contains(key) ? !after.Has(key) : after.Get(key).Length == size);
     }
 
     /// <summary>Draws the keys of a transaction. A mean number of records is rounded.</summary>
@@ -109,7 +117,9 @@ public sealed class RecordStandIns(TransactionMix mix, Action<Duration>? spend =
         for (int left = (int)Math.Round(records.Changes); left > 0; left--)
             draft.WriteKeys(KeyOf(draft.NextRecord(), draft.RecordCount));
         for (int left = (int)Math.Round(records.Creates); left > 0; left--)
-            draft.WriteKeys(KeyOf(draft.NextNewRecord(), draft.RecordCount));
+            draft.WriteKeys(KeyOf(draft.Expiring?.NextCreated() ?? draft.NextNewRecord(), draft.RecordCount));
+        for (int left = (int)Math.Round(records.Deletes); left > 0; left--)
+            draft.WriteKeys(KeyOf(draft.Expiring?.NextDeleted() ?? draft.NextNewRecord(), draft.RecordCount));
         for (int left = (int)Math.Round(records.Reads); left > 0; left--)
             draft.ReadKeys(KeyOf(draft.NextRecord(), draft.RecordCount));
     }
@@ -134,6 +144,13 @@ public sealed class RecordStandIns(TransactionMix mix, Action<Duration>? spend =
             BinaryPrimitives.WriteUInt64LittleEndian(value, word = StableHash.Mix(word, seed));
         for (int i = 0; i < value.Length; i++)
             value[i] = (byte)(~word >> (8 * i));
+    }
+
+    /// <summary>The size of a call's values, and how many of its written keys get one.</summary>
+    private (long Size, int Puts) WritesOf(in Transaction call)
+    {
+        (long number, int keys) = (call.Number(SizeAt), call.WriteKeys.Length);
+        return _deletes ? ((uint)number, keys - (int)Math.Clamp(number >> 32, 0, keys)) : (number, keys);
     }
 
     private int? MeanBytes(Func<RecordUse, double> weight) => mix.Mean(kind => weight(kind.Records)) is > 0 and double all

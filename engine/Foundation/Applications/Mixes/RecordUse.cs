@@ -9,10 +9,13 @@ namespace Aurigraph.Applications.Mixes;
 /// <param name="ValueBytes">The size of a value.</param>
 public readonly record struct RecordUse(double Reads, double Changes, double Creates, int KeyBytes, int ValueBytes)
 {
-    /// <summary>The records that it names.</summary>
-    public double Named => Reads + Changes + Creates;
+    /// <summary>The records that it removes from the ledger.</summary>
+    public double Deletes { get; init; }
 
-    /// <summary>The records that it writes.</summary>
+    /// <summary>The records that it names.</summary>
+    public double Named => Reads + Changes + Creates + Deletes;
+
+    /// <summary>The records to which it gives a value.</summary>
     public double Written => Changes + Creates;
 
     /// <summary>The size of a record with its key.</summary>

@@ -8,7 +8,8 @@ namespace Aurigraph.Capacity.Horizons;
 /// <summary>Follows a ledger whose state grows under a steady load. New accounts and records make the cache hit less and merges cost
 /// more, so the highest load falls with the ledger's age. Pure.</summary>
 /// <param name="experiment">The scenario at the start of the load.</param>
-/// <param name="tps">The load, in transactions per second; not negative.</param>
+/// <param name="tps">The load, in transactions per second; not negative. It is the peak if the scenario states
+/// <see cref="Workload.MeanShare"/>.</param>
 public sealed class Ageing(ExperimentDefinition experiment, double tps)
 {
     /// <summary>The name of the curve of the highest load against the age.</summary>
@@ -28,10 +29,13 @@ public sealed class Ageing(ExperimentDefinition experiment, double tps)
     /// <summary>A ceiling that falls by less than this factor does not explain why a knee falls.</summary>
     private const double FallMin = 1.03;
 
+    /// <summary>The added records at the start of the load, if the scenario already has those of a later time; otherwise null.</summary>
+    internal long? AddedAtStart { get; init; }
+
     private TouchedAccounts Touched =>
         field ??= new(new AccountPopularity(experiment.Workload.Accounts.Count, experiment.Workload.Accounts.Zipf));
 
-    /// <summary>Whether the load of a scenario creates records, or accounts on disk.</summary>
+    /// <summary>Whether the load of a scenario adds records, or accounts on disk.</summary>
     public static bool Grows(ExperimentDefinition scenario) =>
         RecordLoad.CreatedBy(scenario) > 0 || scenario is { Storage.IsOnDisk: true, Workload.Accounts.Existing: < 1 };
 
@@ -43,11 +47,13 @@ public sealed class Ageing(ExperimentDefinition experiment, double tps)
     /// <summary>The scenario with the accounts and records that it has after some seconds.</summary>
     public ExperimentDefinition At(double seconds)
     {
-        ExperimentDefinition aged = RecordLoad.After(experiment, tps * seconds);
+        double transactions = tps * MeanLoad.SecondsAtPeak(experiment.Workload, seconds);
+        ExperimentDefinition aged = AddedAtStart is not { } start ? RecordLoad.After(experiment, transactions)
+            : RecordLoad.With(experiment, start + (transactions * RecordLoad.CreatedBy(experiment)));
         Accounts accounts = aged.Workload.Accounts;
         if (accounts.Existing >= 1 || !aged.Storage.IsOnDisk)
             return aged;
-        double used = Touched.Among(tps * seconds * aged.Costs.StoreReadsPerTransaction);
+        double used = Touched.Among(transactions * aged.Costs.StoreReadsPerTransaction);
         double existing = accounts.Existing + ((1 - accounts.Existing) * used / accounts.Count);
         return aged with { Workload = aged.Workload with { Accounts = accounts with { Existing = existing } } };
     }

@@ -29,8 +29,9 @@ public static class Horizon
         Judge(experiment, result, horizon, knees: null);
 
     /// <summary>The same with the simulated knees of a growing state. Without them, only the ceilings say when it has grown too
-    /// much.</summary>
-    internal static HorizonVerdict Judge(ExperimentDefinition experiment, RunResult result, Duration horizon, AgedKnees? knees)
+    /// much. For the last parameter, see <see cref="Ageing.AddedAtStart"/>.</summary>
+    internal static HorizonVerdict Judge(
+        ExperimentDefinition experiment, RunResult result, Duration horizon, AgedKnees? knees, long? addedAtStart = null)
     {
         ArgumentNullException.ThrowIfNull(experiment);
         ArgumentNullException.ThrowIfNull(result);
@@ -39,7 +40,7 @@ public static class Horizon
         double seconds = horizon.Seconds;
         var pace = SteadyPace.Of(experiment, result);
         LagTrend[] lags = [.. LagTrend.Of(experiment, result).Where(l => l.IsClear)];
-        var stored = new StoredGrowth(experiment, pace, lags);
+        var stored = new StoredGrowth(experiment, pace, lags, addedAtStart);
         MemoryGrowth[] memory = Memory(experiment, result, pace, stored);
         DiskRoom[] disks = [.. DiskFootprint.Disks(experiment.Deployment)];
         FillTrend? debt = series.Fills.Where(f => !f.LevelsOff)
@@ -55,16 +56,20 @@ public static class Horizon
             debt is null ? null : new HorizonEnd(HorizonLimit.Merging,
                 Math.Max(0, pace.LoadedSeconds - experiment.Duration.Seconds) + debt.SecondsToFull,
                 $"merges on {debt.Series.Where} are so far behind that its store stops writes"),
-            knees is null ? Outgrown(experiment, pace, seconds) : Outgrown(experiment, knees),
+            knees is null ? Outgrown(experiment, stored.Ageing, pace, seconds) : Outgrown(experiment, knees),
         ];
         var verdict = new HorizonVerdict
         {
             Horizon = horizon,
             Tps = pace.Tps,
+            MeanShare = experiment.Workload.MeanShare ?? 1,
             Ends = [.. ends.OfType<HorizonEnd>().Where(e => e.Seconds <= seconds).DistinctBy(e => e.Cause, StringComparer.Ordinal)
                 .OrderBy(e => e.Seconds)],
             Sentence = "",
             Disks = [.. disks.Select(d => stored.On(d, seconds)).OrderByDescending(d => d.Bytes)],
+            Snapshot = stored.Snapshot(seconds),
+            NoRoomForSnapshot = disks.Where(d => d.Size is not null).Select(d => NoRoomForSnapshot(stored, d, seconds))
+                .MinBy(end => end?.Seconds ?? double.MaxValue),
             Memory = [.. memory.Select(m => new MemoryOutlook(m.Container.Id, m.Container.Memory.Bytes, m.Peak(seconds)))],
             Lags = [.. lags.Select(l => new LagOutlook(l.Node, l.Share, double.IsFinite(l.SecondsToFallOut) ? l.SecondsToFallOut : null))],
             MergeDebtBytesPerSecond = debt?.BytesPerSecond ?? 0,
@@ -74,6 +79,10 @@ public static class Horizon
     }
 
     private static string IsFull(string owner) => $"the disk of {owner} is full";
+
+    private static HorizonEnd? NoRoomForSnapshot(StoredGrowth stored, DiskRoom disk, double horizon) =>
+        When(t => stored.On(disk, t) is { SnapshotBytes: > 0 } held && held.Bytes + held.SnapshotBytes > held.Size, horizon,
+            HorizonLimit.Disk, $"the disk of {disk.Owner} has no room to receive a snapshot");
 
     private static string FallsOut(NodeId node) => $"{node} falls out of the retained log";
 
@@ -128,9 +137,8 @@ public static class Horizon
     }
 
     /// <summary>The state grows until a ceiling is below the load.</summary>
-    private static HorizonEnd? Outgrown(ExperimentDefinition experiment, SteadyPace pace, double seconds)
+    private static HorizonEnd? Outgrown(ExperimentDefinition experiment, Ageing ageing, SteadyPace pace, double seconds)
     {
-        var ageing = new Ageing(experiment, pace.Tps);
         if (!Ageing.Grows(experiment) || Below(pace.LoadedSeconds) is not null || Below(seconds) is not { } ceiling)
             return null;
         return When(t => Below(t) is not null, seconds, HorizonLimit.State,

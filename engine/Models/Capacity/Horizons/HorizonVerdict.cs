@@ -1,3 +1,4 @@
+using Aurigraph.Experiment;
 using Aurigraph.Measurement;
 using Aurigraph.Units;
 
@@ -11,6 +12,15 @@ public sealed record HorizonVerdict
 
     /// <summary>The load that was judged, transactions per second.</summary>
     public required double Tps { get; init; }
+
+    /// <summary>The share of that load at which records and archives grow; above 0 and at most 1.</summary>
+    public double MeanShare { get; init; } = 1;
+
+    /// <summary>The slowest snapshot at the horizon; null if no node can receive a state.</summary>
+    public SnapshotModel? Snapshot { get; init; }
+
+    /// <summary>When the first disk has no room for a snapshot any more; null if none gets that full. It does not end the load.</summary>
+    public HorizonEnd? NoRoomForSnapshot { get; init; }
 
     /// <summary>What ends the load within the horizon, the earliest first; empty if nothing does. Each assumes that the load has lasted
     /// until then.</summary>
@@ -78,10 +88,13 @@ public sealed record HorizonEnd(HorizonLimit Limit, double Seconds, string Cause
 /// <param name="ArchiveBytes">Their archives.</param>
 public sealed record DiskOutlook(string Owner, long? Size, double LogBytes, double StateBytes, double ArchiveBytes)
 {
-    /// <inheritdoc cref="Experiment.DiskRoom.SizeKey"/>
+    /// <inheritdoc cref="DiskRoom.SizeKey"/>
     public string SizeKey { get; init; } = "disk.size";
 
-    /// <summary>The size that it needs, bytes.</summary>
+    /// <summary>The further room that it needs while all its nodes receive a snapshot, bytes.</summary>
+    public double SnapshotBytes { get; init; }
+
+    /// <summary>The size that it needs without a snapshot, bytes.</summary>
     public double Bytes => LogBytes + StateBytes + ArchiveBytes;
 }
 

@@ -8,9 +8,12 @@ namespace Aurigraph.Capacity.Horizons;
 /// <param name="experiment">The experiment.</param>
 /// <param name="pace">The pace of its load.</param>
 /// <param name="lags">The nodes that fall behind.</param>
-internal sealed class StoredGrowth(ExperimentDefinition experiment, SteadyPace pace, IReadOnlyList<LagTrend> lags)
+/// <param name="addedAtStart">See <see cref="Ageing.AddedAtStart"/>.</param>
+internal sealed class StoredGrowth(
+    ExperimentDefinition experiment, SteadyPace pace, IReadOnlyList<LagTrend> lags, long? addedAtStart = null)
 {
-    private readonly Ageing _ageing = new(experiment, pace.Tps);
+    /// <summary>How the state grows.</summary>
+    public Ageing Ageing { get; } = new(experiment, pace.Tps) { AddedAtStart = addedAtStart };
 
     /// <summary>Entries in the log of a validator. It keeps those since the last durable checkpoint, the retained ones and a step of
     /// compaction. Any validator may be the one that serves a lagging node, and keeps more for it.</summary>
@@ -46,13 +49,20 @@ internal sealed class StoredGrowth(ExperimentDefinition experiment, SteadyPace p
     public DiskOutlook On(DiskRoom disk, double seconds)
     {
         // What a validator keeps for lagging nodes yields to everything else, so it never fills a disk of a given size.
-        (ExperimentDefinition aged, double log) = (_ageing.At(seconds), Log(seconds, forLaggards: disk.Size is null));
+        (ExperimentDefinition aged, double log) = (Ageing.At(seconds), Log(seconds, forLaggards: disk.Size is null));
         double archive = Archive(seconds);
         return new DiskOutlook(disk.Owner, disk.Size?.Bytes,
             disk.Containers.Sum(c => c.Nodes.Count * (c.Role == NodeRole.Validator ? log : DiskFootprint.SegmentBytes)),
             disk.Containers.Sum(c => c.Nodes.Count * State(aged, c, aged.Workload.Accounts.Existing)),
-            disk.Containers.Where(DiskFootprint.Archives).Sum(c => c.Nodes.Count * archive)) { SizeKey = disk.SizeKey };
+            disk.Containers.Where(DiskFootprint.Archives).Sum(c => c.Nodes.Count * archive))
+        {
+            SizeKey = disk.SizeKey,
+            SnapshotBytes = disk.Containers.Sum(c => c.Nodes.Count * SnapshotModel.RoomOf(aged, c)),
+        };
     }
+
+    /// <summary>The slowest snapshot; null if no node can receive a state.</summary>
+    public SnapshotModel? Snapshot(double seconds) => SnapshotModel.Slowest(Ageing.At(seconds), pace.EntriesPerSecond);
 
     private double CheckpointSeconds => experiment.Deployment.Containers.Where(c => c.Role == NodeRole.Validator).Max(c =>
         WholeCheckpoint.Of(experiment, c) is { } whole ? Math.Min(whole.Interval.Seconds, whole.Entries / pace.EntriesPerSecond)
@@ -62,8 +72,9 @@ internal sealed class StoredGrowth(ExperimentDefinition experiment, SteadyPace p
     private double Archive(double seconds)
     {
         double perSecond = pace.BytesPerSecond + (pace.EntriesPerSecond * DiskFootprint.ArchiveBytesPerEntry);
-        double retained = (experiment.Storage.Retention?.Seconds * perSecond) + DiskFootprint.SegmentBytes ?? double.PositiveInfinity;
-        return DiskFootprint.Segments(0, Math.Min(perSecond * seconds, retained));
+        double Within(double span) => perSecond * MeanLoad.SecondsAtPeak(experiment.Workload, span);
+        double retained = experiment.Storage.Retention is { } kept ? Within(kept.Seconds) + DiskFootprint.SegmentBytes : double.MaxValue;
+        return DiskFootprint.Segments(0, Math.Min(Within(seconds), retained));
     }
 
     /// <summary>Bytes of the files of a validator's log. After a compaction it begins anywhere in a segment, and may then span one file

@@ -4,7 +4,8 @@ using Aurigraph.Units;
 
 namespace Aurigraph.Capacity.Orders;
 
-/// <summary>What a design costs in a month of 730 hours, at its target day and night.</summary>
+/// <summary>What a design costs in a month of 730 hours, at its target day and night. Only its disks fill at the mean load.
+/// </summary>
 /// <param name="Currency">The code of the currency, such as EUR.</param>
 /// <param name="Source">Where the prices come from, for readers.</param>
 /// <param name="Horizon">The time of load for which its disks have room.</param>
@@ -46,6 +47,9 @@ public sealed record BillLine(BillKind Kind, BilledMachine Machine, string Item,
 
     /// <summary>What the disks hold at the horizon; 0 for other kinds.</summary>
     public double StoredBytes { get; init; }
+
+    /// <summary>What they hold in addition while their nodes receive snapshots; 0 for other kinds.</summary>
+    public double SnapshotBytes { get; init; }
 
     /// <summary>The containers that use the disks; empty for other kinds.</summary>
     public IReadOnlyList<Container> Users { get; init; } = [];

@@ -65,6 +65,7 @@ public sealed class Billing
             Disk = disk,
             Users = users,
             StoredBytes = _disks.Stored(users),
+            SnapshotBytes = _disks.ForSnapshots(users),
         };
     }
 
@@ -87,6 +88,7 @@ public sealed class Billing
             Bytes = size,
             Users = machine.Containers,
             StoredBytes = stored,
+            SnapshotBytes = _disks.ForSnapshots(machine.Containers),
         };
     }
 

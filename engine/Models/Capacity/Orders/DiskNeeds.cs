@@ -13,6 +13,10 @@ internal sealed class DiskNeeds
     /// <summary>Leaves room for what <see cref="DiskFootprint"/> does not model.</summary>
     private const double BytesMin = 10e9;
 
+    /// <summary>A second copy of the state is there only for a while, so it may use most of the margin of a disk. The file system keeps
+    /// about 7 % to itself.</summary>
+    private const double FilledBySnapshotMax = 0.9;
+
     private readonly StoredGrowth _growth;
     private readonly double _seconds;
     private readonly double _filledMax;
@@ -21,7 +25,8 @@ internal sealed class DiskNeeds
     {
         var layout = new Layout(experiment, Layout.LeaderKinds(experiment)[0]);
         double batches = OriginLoad.Of(experiment, layout.Origins, tps, layout.Round()).Sum(origin => origin.Batches);
-        _growth = new StoredGrowth(experiment, new SteadyPace(tps, batches, tps * experiment.TransactionBytes, 0), []);
+        var pace = new SteadyPace(tps, batches, tps * experiment.TransactionBytes, 0);
+        _growth = new StoredGrowth(experiment, pace, [], rules.AddedRecordsAtStart);
         (_seconds, _filledMax) = (rules.HorizonOfBill(experiment).Seconds, rules.UtilisationMax);
     }
 
@@ -29,9 +34,20 @@ internal sealed class DiskNeeds
     public double Stored(params IReadOnlyList<Container> containers) =>
         containers.Count == 0 ? 0 : _growth.On(new DiskRoom("", null, containers), _seconds).Bytes;
 
-    /// <summary>The size to buy for them, in whole gigabytes.</summary>
-    public ByteCount Size(params IReadOnlyList<Container> containers) =>
-        new((long)Math.Ceiling(Math.Clamp(Stored(containers) / _filledMax, BytesMin, DiskFootprint.SizeMax.Bytes) / 1e9) * 1_000_000_000);
+    /// <summary>The further bytes that they hold while all their nodes receive a snapshot.</summary>
+    public double ForSnapshots(params IReadOnlyList<Container> containers) =>
+        containers.Count == 0 ? 0 : _growth.On(new DiskRoom("", null, containers), _seconds).SnapshotBytes;
+
+    /// <inheritdoc cref="StoredGrowth.Snapshot"/>
+    public SnapshotModel? Snapshot() => _growth.Snapshot(_seconds);
+
+    /// <summary>The size to buy for them, in whole gigabytes. It has room for snapshots.</summary>
+    public ByteCount Size(params IReadOnlyList<Container> containers)
+    {
+        DiskOutlook held = _growth.On(new DiskRoom("", null, containers), _seconds);
+        double bytes = Math.Max(held.Bytes / _filledMax, (held.Bytes + held.SnapshotBytes) / Math.Max(_filledMax, FilledBySnapshotMax));
+        return new((long)Math.Ceiling(Math.Clamp(bytes, BytesMin, DiskFootprint.SizeMax.Bytes) / 1e9) * 1_000_000_000);
+    }
 
     /// <summary>Gives disks their sizes, but leaves bought machines alone.</summary>
     /// <param name="design">The design.</param>

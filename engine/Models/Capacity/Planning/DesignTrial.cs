@@ -82,7 +82,8 @@ public sealed record DesignTrial(
             run = await Run(Warmup * 2L, LoadPeriods.WholeCycles(design, first + (Window * 2L))).ConfigureAwait(false);
         string? failure = FailureOf(run.Experiment, run.Result) ?? RareCalls.HiddenFailure(design, run.Result, target);
         HorizonVerdict? horizon = failure is not null ? null
-            : Horizons.Horizon.Judge(run.Experiment, run.Result, rules.Horizon ?? Horizons.Horizon.DefaultFor(design));
+            : Horizons.Horizon.Judge(
+                run.Experiment, run.Result, rules.Horizon ?? Horizons.Horizon.DefaultFor(design), knees: null, rules.AddedRecordsAtStart);
         // More headroom mends every end but a full disk, which can only be a fixed one.
         if (rules.Horizon is not null && horizon?.Ends.FirstOrDefault(e => e.Limit != HorizonLimit.Disk) is { } end)
             failure = $"after {NumberFormat.Span(end.Seconds)}, {end.Cause}";

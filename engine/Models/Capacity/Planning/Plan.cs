@@ -53,6 +53,9 @@ public sealed record Plan
     /// <summary>All that it costs at the target, with storage and traffic.</summary>
     public required Bill Bill { get; init; }
 
+    /// <summary>Its slowest snapshot at the horizon of its bill; null if no node can receive a state.</summary>
+    public SnapshotModel? Snapshot { get; init; }
+
     /// <summary>The figures of what it buys that are not known exactly.</summary>
     public IReadOnlyList<RangedKey> Ranges { get; init; } = [];
 

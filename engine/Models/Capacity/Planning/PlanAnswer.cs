@@ -49,6 +49,12 @@ public sealed record PlanAnswer
     /// <summary>What dropping a rule would gain, one sentence each.</summary>
     public IReadOnlyList<string> Hints { get; init; } = [];
 
+    /// <summary>The limits for which a real node would refuse to start with <see cref="Shown"/>, as a clause each.</summary>
+    public IReadOnlyList<string> NodeRefusals { get; init; } = [];
+
+    /// <summary>The design that the user is most likely to use.</summary>
+    public Plan Shown => Order?.Design ?? Nearest ?? First;
+
     /// <summary>Whether simulations were asked for.</summary>
     public bool IsSimulated { get; init; }
 

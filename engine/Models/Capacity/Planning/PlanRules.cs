@@ -21,6 +21,9 @@ public sealed partial record PlanRules
     /// <summary>How long a design must hold; null to look 48 hours ahead and only report it.</summary>
     public Duration? Horizon { get; init; }
 
+    /// <summary>The added records at the start of the load, if the designs already have those of the horizon; otherwise null.</summary>
+    public long? AddedRecordsAtStart { get; init; }
+
     /// <summary>The prices.</summary>
     public PriceTable Prices { get; init; } = PriceTable.Reference;
 

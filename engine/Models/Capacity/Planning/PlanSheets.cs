@@ -47,6 +47,7 @@ internal sealed class PlanSheets(DesignSpace space, PlanAim aim, double headroom
             PriceNow = rules.Prices.Of(now),
             PricePlanned = rules.Prices.Of(planned),
             Bill = Billing.Of(design, space.Target.Tps, rules),
+            Snapshot = new DiskNeeds(planned, space.Target.Tps, rules).Snapshot(),
             Ranges = [.. UncertainFigures.Of(design, space)],
             Floor = LatencyFloor.WithAnyLeader(planned, space.Target.Tps),
         };

@@ -32,12 +32,13 @@ internal static class HorizonProbe
                 .AskAsync(TracePeak.Even(scenario), planned, settings.FirstSeed(scenario), cancellation).ConfigureAwait(false);
         }
         Duration horizon = settings.Horizon ?? Horizon.DefaultFor(judged.Experiment);
+        ExperimentDefinition steady = MeanLoad.For(judged.Experiment, planned, scenario);
         if (!Ageing.Grows(scenario) || first.Bracket.Refused is null)
-            return (Horizon.Judge(judged.Experiment, judged.Result, horizon), null);
-        var ageing = new Ageing(scenario, planned);
+            return (Horizon.Judge(steady, judged.Result, horizon), null);
+        var ageing = new Ageing(MeanLoad.For(scenario, planned, scenario), planned);
         double old = await KneeAsync(runner, settings, ageing.At(horizon.Seconds), highest, cancellation).ConfigureAwait(false);
         var knees = new AgedKnees(highest, old, horizon.Seconds);
-        return (Horizon.Judge(judged.Experiment, judged.Result, horizon, knees), ageing.Curve(knees));
+        return (Horizon.Judge(steady, judged.Result, horizon, knees), ageing.Curve(knees));
     }
 
     /// <summary>The knee of an aged scenario; 0 if it has none. A full disk is an end of its own, so the disks are large enough.</summary>

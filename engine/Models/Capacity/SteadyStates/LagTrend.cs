@@ -17,7 +17,7 @@ public sealed record LagTrend(NodeId Node, double Entries, double EntriesPerSeco
     internal const double CompactionStep = 0.25;
 
     /// <summary>A log keeps up to this many times the entries that it retains for a business or slim node that lags.</summary>
-    internal const double KeptForSubscribers = 4;
+    internal const double KeptForSubscribers = SnapshotModel.KeptPerRetained;
 
     // Lag is counted in whole entries. So growth by less than the second of these over a window may be rounding, and proves nothing.
     private const double RiseMin = 0.5;

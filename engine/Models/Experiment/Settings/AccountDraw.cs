@@ -16,10 +16,16 @@ public sealed class AccountDraw
 
     /// <summary>Prepares the draws for some accounts.</summary>
     public AccountDraw(Accounts accounts, SeededGenerator generator)
+        : this(new AccountPopularity(accounts.Count, accounts.Zipf), generator)
+    {
+    }
+
+    /// <summary>Prepares the draws for accounts or records with a popularity.</summary>
+    public AccountDraw(AccountPopularity popularity, SeededGenerator generator)
     {
         _generator = generator;
-        IReadOnlyList<PopularityGroup> groups = new AccountPopularity(accounts.Count, accounts.Zipf).Groups;
-        (_accounts, _step) = (accounts.Count, StepOf(accounts.Count));
+        IReadOnlyList<PopularityGroup> groups = popularity.Groups;
+        (_accounts, _step) = (popularity.Accounts, StepOf(popularity.Accounts));
         (_firsts, _counts, _until) = (new long[groups.Count], new long[groups.Count], new double[groups.Count]);
         long first = 0;
         double sum = 0;

@@ -21,6 +21,13 @@ public sealed class AccountPopularity
     /// accounts are equally popular.</param>
     /// <exception cref="ArgumentOutOfRangeException">An argument is out of range.</exception>
     public AccountPopularity(long accounts, double zipf)
+        : this(accounts, zipf, accounts)
+    {
+    }
+
+    /// <summary>The same for a distribution over more ranks than there are accounts. The ranks beyond the accounts are spread evenly over
+    /// them, as by the hash in YCSB's <c>ScrambledZipfianGenerator</c>.</summary>
+    internal AccountPopularity(long accounts, double zipf, long ranks)
     {
         ArgumentOutOfRangeException.ThrowIfLessThan(accounts, 1);
         if (!(zipf >= 0))
@@ -30,7 +37,7 @@ public sealed class AccountPopularity
         if (zipf == 0)
             _groups.Add(new PopularityGroup(accounts, 1.0 / accounts));
         else
-            Group(accounts);
+            Group(accounts, Math.Max(accounts, ranks));
     }
 
     /// <summary>Number of accounts.</summary>
@@ -39,15 +46,15 @@ public sealed class AccountPopularity
     /// <summary>All accounts, the most popular first. Their probabilities add up to 1.</summary>
     public IReadOnlyList<PopularityGroup> Groups => _groups;
 
-    private void Group(long accounts)
+    private void Group(long accounts, long ranks)
     {
         for (int k = 1; k <= Exact; k++)
             _headSums[k] = _headSums[k - 1] + DeterministicMath.Pow(k, -_exponent);
-        double all = Weight(0, accounts);
+        double all = Weight(0, ranks), even = ranks > accounts ? Weight(accounts, ranks) / all / accounts : 0;
         for (long from = 0; from < accounts;)
         {
             long to = Math.Min(accounts, from + (from < Exact ? 1 : (long)(from * Span)));
-            _groups.Add(new PopularityGroup(to - from, Weight(from, to) / all / (to - from)));
+            _groups.Add(new PopularityGroup(to - from, (Weight(from, to) / all / (to - from)) + even));
             from = to;
         }
     }

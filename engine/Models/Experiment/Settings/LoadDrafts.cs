@@ -11,7 +11,7 @@ public static class LoadDrafts
     {
         long count = accounts.DrawnRecords;
         AccountDraw? records = null;
-        long NextRecord() => (records ??= new AccountDraw(accounts with { Count = count }, draws.Derive("records"))).Next();
+        long NextRecord() => (records ??= new AccountDraw(accounts.PopularityOfRecords(count), draws.Derive("records"))).Next();
         return new TransactionDraft(draws, new AccountDraw(accounts, draws.Derive("accounts")).Next, accounts.Count)
         {
             RecordCount = count,

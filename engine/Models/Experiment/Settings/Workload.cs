@@ -80,6 +80,10 @@ public sealed record Workload
     /// <summary>The offered rate over time, without gaps from 0.</summary>
     public required IReadOnlyList<LoadStage> Stages { get; init; }
 
+    /// <summary>The mean load of a day as a share of the peak, above 0 and at most 1; null if the stages and the trace say what it is.
+    /// Only what looks beyond a run uses it.</summary>
+    public double? MeanShare { get; init; }
+
     /// <summary>The highest rate of the stages, transactions per second; 0 if they offer none.</summary>
     public double PeakRate => Stages.Select(s => Math.Max(s.From.PerSecond, s.To.PerSecond)).DefaultIfEmpty(0).Max();
 
@@ -157,8 +161,15 @@ public sealed record Accounts(long Count, double Zipf)
     /// <summary>The number of records that the load has added by the time that a projection describes; not negative.</summary>
     public long AddedRecords { get; init; }
 
+    /// <summary>The number of ranks over which the popularity of records is distributed, if that is more than there are records; not
+    /// negative.</summary>
+    public long RecordRanks { get; init; }
+
     /// <summary>Number of accounts that exist when the run starts.</summary>
     public long AtStart => (long)Math.Round(Count * Existing);
+
+    /// <summary>How often each of so many records is used. There is at least one.</summary>
+    public AccountPopularity PopularityOfRecords(long records) => new(records, Zipf, RecordRanks);
 }
 
 /// <summary>Load that alternates between a high and a low rate. The mean remains the rate of the stage.</summary>

@@ -30,7 +30,7 @@ public readonly record struct ExecutionModel(double SerialNs, double ParallelNs,
         Accounts accounts = experiment.Workload.Accounts;
         double first = new AccountPopularity(accounts.Count, accounts.Zipf).Groups[0].Probability;
         double firstRecord = !mix.HasRecords() ? 0
-            : new AccountPopularity(Math.Max(1, accounts.Records), accounts.Zipf).Groups[0].Probability;
+            : accounts.PopularityOfRecords(Math.Max(1, accounts.Records)).Groups[0].Probability;
         return new ExecutionModel(ledgerNs, contractNs, Math.Max(mix.Mean(kind => kind.CpuNs * ShareOnFirstAccount(kind, first)),
             mix.Mean(kind => kind.CpuNs * Math.Min(1, kind.Records.Changes * firstRecord))));
     }

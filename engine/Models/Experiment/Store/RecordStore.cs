@@ -29,7 +29,7 @@ public sealed class RecordStore
     internal RecordStore(
         ExperimentDefinition experiment, Container container, RecordLoad load, LeveledTree tree, RowCache cache, double flushBytes)
     {
-        var popularity = new AccountPopularity((long)Math.Max(1, load.Count), experiment.Workload.Accounts.Zipf);
+        AccountPopularity popularity = experiment.Workload.Accounts.PopularityOfRecords((long)Math.Max(1, load.Count));
         (Load, _touched, IndexBlocks) = (load, new TouchedAccounts(popularity), cache.IndexBlocks);
         double waitingMax = Math.Min(ProcessBudget.StateBufferOf(experiment, container).Bytes, RecordLimits.ChangedBytesMax);
         CheckpointTransactionsMax = TransactionsThatChange(waitingMax / 2 / (load.WrittenRowBytes + RecordLimits.OverheadBytes));
@@ -54,6 +54,9 @@ public sealed class RecordStore
         Misses = (existing * missed) + Math.Min(load.Creates, inVain);
         Blocks = (existing * missed * (1 + (falsePositives * tree.RunsAbove))) + inVain
             + (((existing * unbuffered) + load.Creates) * cache.IndexBlocks);
+        // A deletion looks up an old record, which is no more likely to be cached than any other.
+        Misses += load.Deletes * (1 - cache.RecordShare);
+        Blocks += load.Deletes * (1 - cache.RecordShare + cache.IndexBlocks);
     }
 
     /// <summary>The records, and their load.</summary>
@@ -84,10 +87,11 @@ public sealed class RecordStore
     public double FlushedShare { get; }
 
     /// <summary>The bytes that a transaction writes if it is alone in its checkpoint.</summary>
-    public double BytesPerTransaction => (Load.Changes + Load.Creates) * Load.WrittenRowBytes;
+    public double BytesPerTransaction => Load.Written * Load.WrittenRowBytes;
 
     /// <summary>How many different records so many transactions write.</summary>
-    public double Changed(double transactions) => (transactions * Load.Creates) + _touched.Among(transactions * Load.Changes);
+    public double Changed(double transactions) =>
+        (transactions * (Load.Creates + Load.Deletes)) + _touched.Among(transactions * Load.Changes);
 
     /// <summary>The bytes of those records.</summary>
     public double ChangedBytes(double transactions) => Changed(transactions) * Load.WrittenRowBytes;
@@ -95,7 +99,7 @@ public sealed class RecordStore
     /// <summary>The records of a transaction that need a lookup.</summary>
     /// <param name="held">How many transactions were applied since the last durable checkpoint began; not negative.</param>
     /// <param name="transactions">How many transactions follow; not negative.</param>
-    public double Lookups(double held, double transactions) => Load.Creates + ((Load.Reads + Load.Changes)
+    public double Lookups(double held, double transactions) => Load.Creates + Load.Deletes + ((Load.Reads + Load.Changes)
         * (transactions * Load.Changes > 0 ? _touched.NewShare(held * Load.Changes, transactions * Load.Changes) : 1));
 
     /// <summary>CPU time of writing the records of a checkpoint of so many transactions, nanoseconds.</summary>

@@ -12,7 +12,9 @@ internal static class DrawnMix
 
     private const int NamedMax = 6;
 
-    /// <summary>Room for a call with that many accounts and four keys.</summary>
+    private const int KeysMax = 4;
+
+    /// <summary>Room for a call with that many accounts and keys.</summary>
     private const int RecordCallBytes = 180;
 
     /// <summary>Draws the keys.</summary>
@@ -49,14 +51,18 @@ internal static class DrawnMix
         }
         swarm.Keys.Set("workload.mix", Enumerable.Range(1, kinds).Select(KindAt).ToArray());
         swarm.Always("node.applyParallelism", 1, 2, 3, 8, 16);
-        if (hasRecords)
-            swarm.Always("workload.records.existing", 1, 10, 40, 150);
+        if (!hasRecords)
+            return;
+        swarm.Always("workload.records.existing", 1, 10, 40, 150);
+        swarm.Sometimes("workload.records.ranks", "1K", "10000M");
     }
 
     private static void DrawRecords(Swarm kind)
     {
         int named = kind.Always("records.reads", 0, 0, 1) + kind.Always("records.changes", 0, 1, 1, 2);
-        kind.Always<int>("records.creates", named == 0 ? [1] : [0, 0, 1]);
+        named += kind.Always<int>("records.creates", named == 0 ? [1] : [0, 0, 1]);
+        if (named < KeysMax)
+            kind.Always("records.deletes", 0, 0, 1);
         kind.Always("records.size", "1B", "20B", "300B", "3000B");
     }
 }

@@ -1,5 +1,6 @@
 using Aurigraph.Capacity.Orders;
 using Aurigraph.Capacity.Planning;
+using Aurigraph.Capacity.Search;
 using Aurigraph.Experiment;
 using Aurigraph.Rollout.Monitoring;
 using Aurigraph.Units;
@@ -22,8 +23,8 @@ internal sealed class DiskContents(ExperimentDefinition experiment)
 
     private DiskNeeds AfterTwoMonths => field ??= After(Month + Month);
 
-    private double Tps => Math.Max(1, experiment.Workload.Closed is null
-        ? experiment.Workload.MeanRate(experiment.Warmup, experiment.LoadTime)
+    private double Tps => Math.Max(1, experiment.Workload.MeanShare is not null ? TracePeak.Rate(experiment.Workload)
+        : experiment.Workload.Closed is null ? experiment.Workload.MeanRate(experiment.Warmup, experiment.LoadTime)
         : experiment.ExpectedTransactions() / experiment.LoadTime.Seconds);
 
     /// <summary>The bytes for which a disk must have room. If its data still grows after a month, only its stated size tells for how long

@@ -1,5 +1,6 @@
 using Aurigraph.Capacity.Draws;
 using Aurigraph.Capacity.Hardware;
+using Aurigraph.Capacity.Horizons;
 using Aurigraph.Capacity.Planning;
 using Aurigraph.Capacity.Search;
 using Aurigraph.Experiment;
@@ -35,7 +36,7 @@ internal static class DesignFile
         .. plan.Ranges.Select(r => r.Setting),
         .. Dropped(scenario.Experiment, plan.Experiment), Named(scenario, name),
         $"description=A design for {NumberFormat.Short(plan.Target.Tps)} transactions a second, as projected by the search",
-        .. Load(scenario, plan.Target, Even),
+        .. Load(scenario, plan.Target, Even), .. MeanLoad.Setting(scenario.Experiment),
     ]);
 
     /// <summary>Reads a design that a capacity study advises, at a load that it sustains. With a trace, that load is the

@@ -34,6 +34,13 @@ internal sealed class OrderSearch
 
     private PlanRules Rules => Planner.Rules;
 
+    /// <summary>The search for a lower target, which creates fewer records than the scenario was given for its own.</summary>
+    public static OrderSearch ForLower(LoadedScenario scenario, PlanTarget target, PlanRules rules, IProbeRunner? runner)
+    {
+        (scenario, rules) = AgedScenario.Of(scenario, target, rules);
+        return new OrderSearch(scenario, target, rules, runner);
+    }
+
     /// <summary>The answer has no order if no design carries the target.</summary>
     /// <exception cref="CapacityException">No machine of the list is large enough.</exception>
     /// <exception cref="Capacity.UnsafeProbeException">A simulation violated a safety property.</exception>
@@ -109,7 +116,7 @@ internal sealed class OrderSearch
         for (int step = 0; step < SearchConstants.StepsDownMax && rate >= 1 && !Rules.Deadline.IsCancellationRequested; step++)
         {
             double tps = Planner.Rounded(Math.Min(rate.Value, Planner.Target.Tps));
-            var lower = new OrderSearch(_scenario, Planner.Target with { Tps = tps }, Rules, runner: null);
+            OrderSearch lower = ForLower(_scenario, Planner.Target with { Tps = tps }, Rules, runner: null);
             if (tps < Planner.Target.Tps && lower.NextQualified() is { } plan)
                 return plan;
             rate = lower._judged.Select(order => order.Assurance.SafeTps).Where(safe => safe < tps)

@@ -2,13 +2,12 @@ using Aurigraph.Capacity.Orders;
 using Aurigraph.Capacity.Planning;
 using Aurigraph.Capacity.Search;
 using Aurigraph.Capacity.Study;
-using Aurigraph.Experiment;
 using Aurigraph.Reports.Planning;
 using Aurigraph.Runs;
 using Aurigraph.Runs.Jobs;
 using Aurigraph.Runs.Progress;
 using Aurigraph.Studies.Capacity;
-using Aurigraph.Units;
+using Aurigraph.Testbed.Sessions;
 
 namespace Aurigraph.Studies.Planning;
 
@@ -32,15 +31,8 @@ public sealed class PlanRun
 
     internal PlanRun(LoadedScenario scenario, PlanTarget target, PlanRules rules, IProbeRunner? runner)
     {
-        (_scenario, _target, _rules, _runner) = (scenario, target, rules, runner);
-        if (RecordLoad.CreatedBy(scenario.Experiment) == 0)
-            return;
-        // A ledger is slowest at the end of its horizon, so every design is judged with the records that it has then.
-        Duration horizon = rules.HorizonOfBill(scenario.Experiment);
-        long added = RecordLoad.After(scenario.Experiment, target.Tps * horizon.Seconds).Workload.Accounts.AddedRecords;
-        _rules = rules with { Horizon = horizon };
-        _scenario = DesignFile.Changed(scenario, [FormattableString.Invariant($"workload.records.added={added}")])
-            ?? throw new CapacityException(scenario.Experiment.Name, "its records cannot be projected to the horizon; shorten --horizon");
+        (_target, _runner) = (target, runner);
+        (_scenario, _rules) = AgedScenario.Of(scenario, target, rules);
     }
 
     /// <summary>Whether only the recommendation is shown. The three aims and the prices of other choices are then searched for only if
@@ -53,6 +45,13 @@ public sealed class PlanRun
     /// <exception cref="UnsafeProbeException">A simulation violated a safety property.</exception>
     /// <exception cref="CapacityException">No machine of the list is large enough, or a design is no valid scenario.</exception>
     public async Task<PlanAnswer> FindAsync(IProgressDisplay? display)
+    {
+        PlanAnswer answer = await SearchAsync(display).ConfigureAwait(false);
+        return _scenario.Experiment.Costs.Software is not null ? answer
+            : answer with { NodeRefusals = [.. NodeRefusals.Limits(answer.Shown.Experiment)] };
+    }
+
+    private async Task<PlanAnswer> SearchAsync(IProgressDisplay? display)
     {
         using IProgressTask? progress = display?.Begin("plan");
         progress?.Show(0, "the recommendation");
@@ -85,7 +84,7 @@ public sealed class PlanRun
         PlanAnswer answer = await new OrderSearch(_scenario, _target, _rules, _runner).FindAsync().ConfigureAwait(false);
         if (answer is not { Order: null, HighestOrder.Target: { } lower })
             return answer;
-        Order? nearest = (await new OrderSearch(_scenario, lower, _rules, _runner).FindAsync().ConfigureAwait(false)).Order;
+        Order? nearest = (await OrderSearch.ForLower(_scenario, lower, _rules, _runner).FindAsync().ConfigureAwait(false)).Order;
         return answer with { Nearest = nearest is { Qualifies: true } ? nearest.Design : null, CalculatedTps = lower.Tps };
     }
 

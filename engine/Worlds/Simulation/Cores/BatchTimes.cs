@@ -32,7 +32,7 @@ internal sealed class BatchTimes
         _draft = new TransactionDraft(draws, new AccountDraw(accounts, draws).Next, accounts.Count)
         {
             RecordCount = records,
-            RecordDraw = new AccountDraw(accounts with { Count = records }, draws).Next,
+            RecordDraw = new AccountDraw(accounts.PopularityOfRecords(records), draws).Next,
         };
     }
 

@@ -35,7 +35,7 @@ internal sealed class StoreShape
     {
         Accounts accounts = experiment.Workload.Accounts;
         (_experiment, _grown, _container, _existing) = (experiment, experiment, container, accounts.Existing);
-        ColdCache = CacheFill.Of(experiment, container);
+        ColdCache = experiment.StartsCold ? CacheFill.Of(experiment, container) : null;
         if (experiment.StartsCold && model.ReadsPerTransaction > 0)
             Age(default(StoreAge));
         if (_existing < 1 && model.OfAccounts().ReadsPerTransaction > 0)
@@ -43,7 +43,7 @@ internal sealed class StoreShape
     }
 
     /// <summary>The cache while it fills; null if it is warm from the start.</summary>
-    public CacheFill? ColdCache { get; }
+    public CacheFill? ColdCache { get; private set; }
 
     /// <summary>The current costs.</summary>
     public StoreModel Model { get; private set; }
@@ -53,6 +53,9 @@ internal sealed class StoreShape
 
     /// <summary>The bytes that the files of the store take now. Only for the store of a node in a container.</summary>
     public double DiskBytes() => DiskFootprint.State(_grown!, _container!, _existing);
+
+    /// <summary>Empties the cache, which then has to fill again.</summary>
+    public void EmptyCache() => ColdCache = _grown is null ? null : CacheFill.Of(_grown, _container!);
 
     /// <summary>Adds the accounts and records that newly applied transactions create.</summary>
     public void Applied(long transactions)
@@ -86,9 +89,9 @@ internal sealed class StoreShape
 
     private bool AddRecords(long transactions)
     {
-        if (_grown is null || Model.Records is not { Load: { Creates: > 0 } load })
+        if (_grown is null || Model.Records is not { Load: { Growth: > 0 } load })
             return false;
-        _created += transactions * load.Creates;
+        _created += transactions * load.Growth;
         if (_created * load.WrittenRowBytes < Math.Max(RecordBytesStepMin, (Step - 1) * load.StoredBytes))
             return false;
         (_grown, _created) = (RecordLoad.With(_grown, _grown.Workload.Accounts.AddedRecords + _created), 0);
