@@ -84,7 +84,7 @@ internal sealed class CpuCauses(Evidence run, string finding, ResourceUse? use)
         if (reads && Scenario.LooksUpState())
         {
             return new StorageCauses(run).SlowReads(
-                $"{finding} The cache of the state store serves {NumberFormat.Percent(store.HitRatio)} of the reads.");
+                finding, $"The cache of the state store serves {NumberFormat.Percent(store.HitRatio)} of the reads.");
         }
         if (use?.Largest == WorkKind.Queries)
             return Thread(container);

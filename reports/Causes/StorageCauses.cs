@@ -26,10 +26,10 @@ internal sealed class StorageCauses(Evidence run)
     {
         Container[] users = DiskCause.UsersOf(run.Experiment, place.Id);
         bool reads = work is null ? DiskCause.Reader(run.Experiment, place.Id) is not null : work == WorkKind.StateReads;
-        string cause = work is null or WorkKind.StateReads or WorkKind.LogWrites
-            ? $"{finding} {DiskCause.Of(run.Experiment, place.Id, reads)}".TrimEnd() : finding;
         if (reads)
-            return SlowReads(cause);
+            return SlowReads(finding, DiskCause.Of(run.Experiment, place.Id, reads));
+        string cause = work is null or WorkKind.LogWrites
+            ? $"{finding} {DiskCause.Of(run.Experiment, place.Id, reads)}".TrimEnd() : finding;
         if (work == WorkKind.Checkpoints && Array.Find(users, c => c.Role != NodeRole.Slim) is { } writer)
             return Checkpoints(finding, writer);
         IEnumerable<string> faster = FasterDisks(run.Peers(users), run.Factor);
@@ -41,7 +41,41 @@ internal sealed class StorageCauses(Evidence run)
     }
 
     /// <summary>For nodes that wait for their state store. Records stay on disk, so only a cache spares their reads.</summary>
-    public Diagnosis SlowReads(string cause) => run.Experiment.RecordLimits().HasRecords ? LargerCache(cause) : BalancesInMemory(cause);
+    /// <param name="finding">Sentences that say what is busy.</param>
+    /// <param name="ofFullCache">What a full cache serves, as a sentence; it is left out if the caches were still filling.</param>
+    public Diagnosis SlowReads(string finding, string ofFullCache = "")
+    {
+        bool hasRecords = run.Experiment.RecordLimits().HasRecords;
+        if (EmptyCache() is { } empty)
+            return hasRecords ? FasterReads($"{finding} {empty}") : BalancesInMemory($"{finding} {empty}");
+        string cause = $"{finding} {ofFullCache}".TrimEnd();
+        return hasRecords ? LargerCache(cause) : BalancesInMemory(cause);
+    }
+
+    /// <summary>A sentence if most misses came from caches that were still filling; otherwise null.</summary>
+    private string? EmptyCache()
+    {
+        bool hasRestarts = run.Result.Health.Restarts > 0 || run.Result.Snapshots.Count > 0;
+        if (!(run.Experiment.StartsCold || hasRestarts) || run.Result.Storage.CacheHitRatio is not { } measured)
+            return null;
+        double full = run.Deployment.Containers.Select(c => StoreModel.Of(run.Experiment, c))
+            .Where(store => store.ReadsPerTransaction > 0).Select(store => store.HitRatio).DefaultIfEmpty().Min();
+        string since = run.Experiment.StartsCold ? "The nodes start with empty caches" : "A restart or a snapshot empties a node's cache";
+        return 1 - measured <= 2 * (1 - full) ? null
+            : $"{since}, so each block must first be read from disk. A full cache serves {NumberFormat.Percent(full)} of the reads.";
+    }
+
+    private Diagnosis FasterReads(string cause)
+    {
+        Container[] executing = [.. run.Deployment.Containers.Where(c => c.Role != NodeRole.Slim)];
+        string? Iops(DiskModel disk) => double.IsFinite(disk.ReadIops) ? $"{Changes.Number(disk.ReadIops * run.Factor)}/s" : null;
+        return Evidence.Found(CauseKinds.DiskReads, cause,
+            "Keep the load lower until the cache has filled, or use disks with faster reads. A larger cache would not help.",
+            [
+                .. FasterDisks(executing, run.Factor), .. OfDisks(executing, "readIops", Iops),
+                .. OfDisks(executing, "readLatency", disk => (disk.ReadLatency / run.Factor).ToString()),
+            ]);
+    }
 
     private Diagnosis LargerCache(string cause)
     {
@@ -157,22 +191,23 @@ internal sealed class StorageCauses(Evidence run)
             : container.Role == NodeRole.Validator ? LogBytes : 0));
 
     /// <summary>Multiplies the bandwidth of the disks of some containers, and divides the time of a sync.</summary>
-    public IEnumerable<string> FasterDisks(Container[] containers, int factor)
+    public IEnumerable<string> FasterDisks(Container[] containers, int factor) =>
+    [
+        .. OfDisks(containers, "bandwidth", d => d.Writes.IsUnlimited ? null : $"{Changes.Size(d.Writes.BytesPerSecond * factor)}/s"),
+        .. OfDisks(containers, "syncLatency", disk => (disk.SyncLatency / factor).ToString()),
+    ];
+
+    /// <summary>The overrides that set one figure of the disks of some containers, wherever the scenario states that figure.</summary>
+    private IEnumerable<string> OfDisks(Container[] containers, string key, Func<DiskModel, string?> value)
     {
-        CostTable costs = run.Experiment.Costs;
-        string? Bandwidth(HostDisk? disk) =>
-            DiskModel.Of(costs, disk).Writes is { IsUnlimited: false } now ? $"{Changes.Size(now.BytesPerSecond * factor)}/s" : null;
-        string Sync(HostDisk? disk) => (DiskModel.Of(costs, disk).SyncLatency / factor).ToString();
+        string? ValueOf(HostDisk? disk) => value(DiskModel.Of(run.Experiment.Costs, disk));
         Container[] sharing = [.. containers.Where(c => !c.HasOwnDisk)], withVolumes = [.. containers.Where(c => c.Volume is not null)];
         IEnumerable<string> stated =
         [
-            .. run.Changes.OfHosts(sharing, "disk.bandwidth", host => Bandwidth(host.Disk)),
-            .. run.Changes.OfHosts(sharing, "disk.syncLatency", host => Sync(host.Disk)),
-            .. run.Changes.OfContainers(withVolumes, "volume.bandwidth", c => Bandwidth(c.Volume)),
-            .. run.Changes.OfContainers(withVolumes, "volume.syncLatency", c => Sync(c.Volume)),
+            .. run.Changes.OfHosts(sharing, $"disk.{key}", host => ValueOf(host.Disk)),
+            .. run.Changes.OfContainers(withVolumes, $"volume.{key}", c => ValueOf(c.Volume)),
         ];
-        return sharing.Length + withVolumes.Length == containers.Length ? stated
-            : [.. stated, .. Bandwidth(null) is { } faster ? [$"costs.diskBandwidth={faster}"] : Array.Empty<string>(),
-                $"costs.diskSyncLatency={Sync(null)}"];
+        return sharing.Length + withVolumes.Length == containers.Length || ValueOf(null) is not { } ofTable ? stated
+            : [.. stated, $"costs.disk{char.ToUpperInvariant(key[0])}{key[1..]}={ofTable}"];
     }
 }

@@ -15,7 +15,7 @@ internal static class WorkWords
         WorkKind.LogWrites => "writing the log",
         WorkKind.Syncs => "syncs",
         WorkKind.Checkpoints => "checkpoints",
-        WorkKind.StateReads => "reading balances",
+        WorkKind.StateReads => "reading the state",
         WorkKind.StateWrites => "writing and merging the state",
         WorkKind.Archive => "writing the archive",
         WorkKind.LogReads => "reads for nodes that are behind",

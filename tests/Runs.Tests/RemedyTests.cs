@@ -19,12 +19,15 @@ public sealed class RemedyTests
     private const string TwoGateways =
         "deployment.infrastructure=[{ name: haproxy, host: edge-1, cores: 0.02 }, { name: haproxy, host: edge-2, cores: 0.02 }]";
 
+    private const string Checks = "workload.mix=[{ name: check, share: 100%, writes: 0, records: { reads: 1, size: 1KB } }]";
+    private const string Cached = "workload.records.existing=100K";
     private const string LostEdge = "faults=[{ at: 600ms, crash: edge-1 }]";
     private const string Wipe = "faults=[{ at: 1s, crash: dc, restartAfter: 200ms, disk: wiped }]";
     private const string Light = "workload.stages[0].rate=200/s";
 
     [Theory]
     [InlineData("disk-reads", "cache serves only", "workload.accounts.count=1M", "storage.cache=4MB", "costs.diskReadIops=1K/s")]
+    [InlineData("disk-reads", "start with empty caches", Checks, Cached, "runtime.start=cold", "costs.diskReadIops=1K/s")]
     [InlineData("disk-writes", "writes every transaction", "costs.diskBandwidth=300KB/s")]
     [InlineData("disk-writes", "host a", Hosts, "deployment.containers[0].host=a", "deployment.hosts[0].disk.bandwidth=1MB/s")]
     [InlineData("disk-writes", "The validator writes", Hosts, "deployment.containers[0].host=a",
@@ -104,6 +107,19 @@ public sealed class RemedyTests
     public void A_finality_that_checkpoints_spoil_passes_with_the_remedy() => Assert.True(BeforeAndAfter("checkpoints", "Every 2 s",
         "workload.accounts.count=5M", "storage={ state: memory, checkpointInterval: 2s }", "costs.diskBandwidth=20MB/s", "duration=6s", Light,
         "thresholds=[finality.p95 < 50ms]").After.Thresholds[0].Passed);
+
+    [Fact]
+    public void A_restarted_node_reads_its_records_again_and_needs_no_larger_cache()
+    {
+        string[] warm = [Checks, Cached, "costs.diskReadIops=1K/s", "duration=6s", "deployment.containers[1].count=2"];
+
+        RunResult restarted = Run([.. warm, "faults=[{ at: 600ms, crash: business-1, restartAfter: 100ms }]"]);
+
+        Assert.Equal(1, Run(warm).Storage.CacheHitRatio);
+        Assert.InRange(restarted.Storage.CacheHitRatio!.Value, 0.5, 0.95);
+        Assert.Contains("A restart or a snapshot empties", restarted.Diagnosis!.Cause, StringComparison.Ordinal);
+        Assert.DoesNotContain("storage.cache", string.Join(' ', restarted.Diagnosis.Remedy!.Overrides), StringComparison.Ordinal);
+    }
 
     [Fact]
     public void A_finality_that_a_batch_delay_spoils_passes_with_the_remedy() => Assert.True(BeforeAndAfter(

@@ -20,6 +20,7 @@ internal sealed class StateReader(VirtualDisk disk, ICorePool cores, int node, i
 {
     private Duration _busy;
     private double _owed;
+    private bool _hasStarted;
 
     /// <summary>Transactions applied since the last durable checkpoint began. The node holds their accounts.</summary>
     private double _held;
@@ -56,8 +57,14 @@ internal sealed class StateReader(VirtualDisk disk, ICorePool cores, int node, i
     /// <summary>A checkpoint with the changes of so many transactions is durable, so the node drops their accounts.</summary>
     public void Release(double transactions) => _held = Math.Max(0, _held - transactions);
 
-    /// <summary>Forgets all reads, because the node restarted or its state was replaced.</summary>
-    public void Forget() => (_busy, _threadsFreeNs, _held) = (Busy, 0, 0);
+    /// <summary>Forgets all reads and cached blocks, because the node starts or its state was replaced. At the first start, the scenario
+    /// says whether the cache is warm.</summary>
+    public void Forget()
+    {
+        if (_hasStarted)
+            shape.EmptyCache();
+        (_busy, _threadsFreeNs, _held, _hasStarted) = (Busy, 0, 0, true);
+    }
 
     /// <summary>Starts to read the accounts of a group.</summary>
     /// <param name="transactions">The number of its transactions.</param>
