@@ -55,6 +55,8 @@ public sealed class DocumentedDefaultTests : IDisposable
         ["costs.application.factor: from `base`, else 1"] = "1",
         ["costs.application.kinds[].declined: 0%"] = "0%",
         ["workload.records: 1,000 records, if the load uses any"] = "{ existing: 1000 }",
+        ["workload.records.ranks: the number of records"] = "1000",
+        ["workload.meanShare: what the stages and the trace show"] = "100%",
         ["workload.mix[].size: `workload.transactionSize`, or enough to carry the values that it writes"] = "300B",
         ["execution: the program's version executes every call"] = "{ earlierVersions: [], skippedCalls: [] }",
         ["COST.uncertainty: none"] = "0%",
@@ -83,7 +85,7 @@ public sealed class DocumentedDefaultTests : IDisposable
         "deployment.hosts[].disk.readIops", "deployment.hosts[].disk.readLatency", "deployment.hosts[].disk.queueDepth",
         "costs.diskReadBandwidth", "costs.stateBytesPerTransaction", "workload.retry.timeout", "faults[].until",
         "faults[](crash).restartAfter", "faults[](link).latency", "faults[](link).loss", "faults[](link).bandwidth", "storage.readAhead",
-        "simulation.changedCalls",
+        "simulation.changedCalls", "workload.records.ranks", "workload.meanShare",
     ];
 
     private readonly ScenarioFolder _folder = new();
