@@ -206,7 +206,7 @@ internal sealed class StoreDerivation
             HasStore = true,
             ReadsPerTransaction = reads,
             HitRatio = reads > 0 ? 1 - (misses / reads) : 1,
-            WrittenShare = reads > 0 ? (accounts.WritesPerTransaction + records.Load.Changes + records.Load.Creates) / reads : 1,
+            WrittenShare = reads > 0 ? (accounts.WritesPerTransaction + records.Load.Written) / reads : 1,
             BlocksPerMiss = misses > 0 ? (accounts.DiskReadsPerTransaction + records.Blocks) / misses : 1,
             BlockBytesOnDisk = blockBytes,
             MissCpuNs = accounts.MissCpuNs + (Math.Max(0, blockBytes - BlockBytes) * Costs.HashPerByteNs),
