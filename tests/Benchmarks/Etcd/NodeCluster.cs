@@ -2,6 +2,7 @@ using System.Diagnostics;
 using System.Net.Http;
 using System.Text.Json.Nodes;
 using Aurigraph.Experiment;
+using Aurigraph.Scenarios;
 using Aurigraph.Testbed.Sessions;
 
 namespace Aurigraph.Benchmarks.Etcd;
@@ -24,7 +25,8 @@ internal sealed class NodeCluster : ICluster
     {
         (_settings, _folder, _scenario) = (settings, folder, Path.Combine(folder, "scenario.yaml"));
         _environment = settings.EnvironmentFile is null
-            ? NodeVariables.All.ToDictionary(StringComparer.Ordinal)
+            ? NodeVariables.Of(ScenarioReader.ReadText(Scenario, "scenario").Experiment!.Deployment.Containers[0])
+                .ToDictionary(StringComparer.Ordinal)
             : File.ReadLines(settings.EnvironmentFile).Select(l => l.Split('=', 2)).Where(p => p.Length == 2)
                 .ToDictionary(p => p[0], p => p[1], StringComparer.Ordinal);
         File.WriteAllText(_scenario, Scenario);

@@ -124,8 +124,9 @@ public sealed class ExecutionLane(IApplication application, AccountSettings acco
             return _outcome;
         foreach ((string key, byte[]? value) in _values.ChangedRecords)
         {
-            Records!.Put(key, value);
-            Effect = StableHash.Mix(Effect, RecordTotals.Of(key, value).Hash);
+            var totals = RecordTotals.Of(key, value);
+            Records!.Put(key, value, totals);
+            Effect = StableHash.Mix(Effect, totals.Hash);
         }
         return _outcome;
     }

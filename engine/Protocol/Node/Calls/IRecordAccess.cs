@@ -12,4 +12,7 @@ public interface IRecordAccess
 
     /// <summary>Replaces the value of such a record, or deletes it with null. Nobody changes the array afterwards.</summary>
     void Put(string key, byte[]? value);
+
+    /// <summary>The same for a caller that has already hashed the new record.</summary>
+    void Put(string key, byte[]? value, Records.RecordTotals totals) => Put(key, value);
 }

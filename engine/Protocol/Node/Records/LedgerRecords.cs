@@ -46,11 +46,14 @@ internal sealed class LedgerRecords(NodeSettings settings, IRecordStore store, R
     public byte[]? ReadNow(string key) => store.ReadNow(key);
 
     /// <inheritdoc/>
-    public void Put(string key, byte[]? value)
+    public void Put(string key, byte[]? value) => Put(key, value, RecordTotals.Of(key, value));
+
+    /// <inheritdoc/>
+    public void Put(string key, byte[]? value, RecordTotals totals)
     {
         ref CachedRecord held = ref _working.At(key);
         byte[]? old = held.Value == LookupRoom.Unread ? ReadNow(key) : held.Value;
-        (RecordTotals before, RecordTotals after) = (RecordTotals.Of(key, old), RecordTotals.Of(key, value));
+        (RecordTotals before, RecordTotals after) = (RecordTotals.Of(key, old), totals);
         Totals = Totals.Minus(before).Plus(after);
         _changedBytes += _working.IsChangedNow(held) ? after.Bytes - before.Bytes : after.Bytes + RecordLimits.OverheadBytes;
         _working.Set(ref held, key, value);

@@ -27,6 +27,12 @@ internal sealed class RocksOptions : IDisposable
     /// <summary>A flush has at least one checkpoint, however small the write buffer is.</summary>
     private const long PendingUnitMin = 1_000_000;
 
+    /// <summary>A write buffer grows in blocks of this size. The allocator reuses such blocks, whereas it returns larger ones to the
+    /// system, so that each new buffer would cost a page fault for every 4 KB.</summary>
+    private const long BufferBlockBytes = 120 << 10;
+
+    private const long BlocksPerBufferMin = 8;
+
     /// <summary>A Bloom filter takes a hundredth of each write buffer. Searching large buffers for accounts that they lack would be half
     /// of a cached lookup.</summary>
     private const string BufferFilter = "memtable_whole_key_filtering=true;memtable_prefix_bloom_size_ratio=0.01;";
@@ -82,6 +88,7 @@ internal sealed class RocksOptions : IDisposable
         int buffers = Math.Max(2, settings.WriteBuffers);
         return Option("write_buffer_size", settings.WriteBuffer.Bytes * settings.WriteBuffers / buffers)
             + Option("max_write_buffer_number", buffers)
+            + Option("arena_block_size", Math.Min(BufferBlockBytes, settings.WriteBuffer.Bytes / BlocksPerBufferMin))
             + Option("max_bytes_for_level_base", LevelMultiplier * settings.WriteBuffer.Bytes)
             + Option("target_file_size_base", settings.WriteBuffer.Bytes)
             + Option("target_file_size_multiplier", FileGrowth)

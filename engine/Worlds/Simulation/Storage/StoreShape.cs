@@ -57,6 +57,9 @@ internal sealed class StoreShape
     /// <summary>Empties the cache, which then has to fill again.</summary>
     public void EmptyCache() => ColdCache = _grown is null ? null : CacheFill.Of(_grown, _container!);
 
+    /// <summary>The further bytes that a second copy of the state would take now. Only for the store of a node in a container.</summary>
+    public double SnapshotRoom() => SnapshotModel.RoomOf(_grown!, _container!);
+
     /// <summary>Adds the accounts and records that newly applied transactions create.</summary>
     public void Applied(long transactions)
     {

@@ -158,8 +158,9 @@ internal sealed class VirtualStateStore : IStateStore
     }
 
     /// <inheritdoc/>
-    /// <remarks>A modelled snapshot has its size before compression, but the second copy takes no more room than the first.</remarks>
-    public long RoomFor(long accountBytes, long recordBytes) => IsDurable ? (long)Math.Min(accountBytes + recordBytes, DiskBytes()) : 0;
+    /// <remarks>A modelled snapshot has its size before compression.</remarks>
+    public long RoomFor(long accountBytes, long recordBytes) =>
+        IsDurable ? (long)Math.Min(accountBytes + recordBytes, _shape.SnapshotRoom()) : 0;
 
     /// <inheritdoc/>
     public bool AwaitStaged(long bytes, IActorRef replyTo, object completion)

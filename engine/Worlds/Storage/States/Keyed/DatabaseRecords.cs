@@ -1,5 +1,5 @@
-using System.Runtime.InteropServices;
 using Akka.Actor;
+using Aurigraph.Applications.Records;
 using Aurigraph.Node.Ledger;
 using Aurigraph.Node.Ports;
 using Aurigraph.Node.Records;
@@ -51,7 +51,7 @@ internal sealed class DatabaseRecords : IRecordStore
     {
         _store.Folder.Machine.Reached(RarePaths.RecordReadLate);
         byte[]?[] value = new byte[]?[1];
-        LookUp([key], value, LookupRoom.Unlimited);
+        LookUp([key], value);
         return value[0];
     });
 
@@ -80,12 +80,16 @@ internal sealed class DatabaseRecords : IRecordStore
             return;
         _written.Apply(changes);
         // A write buffer finds the place of a key faster if it follows the one before.
-        foreach (int i in Enumerable.Range(0, keys.Count).OrderBy(place => keys[place], StringComparer.Ordinal))
+        (string[] sorted, byte[]?[] inOrder) = ([.. keys], [.. values]);
+        Array.Sort(sorted, inOrder, StringComparer.Ordinal);
+        Span<byte> row = stackalloc byte[RecordKey.PrefixBytes + RecordKeys.BytesMax];
+        for (int i = 0; i < sorted.Length; i++)
         {
-            if (values[i] is { } value)
-                Database.Put(RecordKey.Of(_generation, keys[i]), value);
+            ReadOnlySpan<byte> key = row[..RecordKey.Write(row, _generation, sorted[i])];
+            if (inOrder[i] is { } value)
+                Database.Put(key, value);
             else
-                Database.Remove(RecordKey.Of(_generation, keys[i]));
+                Database.Remove(key);
         }
     }
 
@@ -110,38 +114,35 @@ internal sealed class DatabaseRecords : IRecordStore
         BalanceLayout.DropRows(Database, RecordKey.EndOf(_generation), RecordKey.End);
     }
 
-    /// <summary>Records that are in memory anyway take no room. The others are read in steps that fit however large they are.</summary>
+    /// <summary>Reads in steps that fit into the room however large the records are.</summary>
     private void LookUp(ReadOnlySpan<string> keys, Span<byte[]?> values, LookupRoom room)
     {
+        for (long left = room.Bytes; left > 0 && !keys.IsEmpty;)
+        {
+            int count = (int)Math.Clamp(left / Math.Max(1, room.ValueBytesMax), 1, keys.Length);
+            LookUp(keys[..count], values[..count]);
+            foreach (byte[]? value in values[..count])
+                left -= value?.Length ?? 0;
+            keys = keys[count..];
+            values = values[count..];
+        }
+        values.Fill(LookupRoom.Unread);
+    }
+
+    private void LookUp(ReadOnlySpan<string> keys, Span<byte[]?> values)
+    {
         _written.Find(keys, values);
-        List<int> missing = [];
+        List<(int Place, byte[] Row)> missing = [];
         for (int place = 0; place < keys.Length; place++)
         {
             if (values[place] is null)
-                missing.Add(place);
+                missing.Add((place, RecordKey.Of(_generation, keys[place])));
         }
-        if (missing.Count < keys.Length)
-            _store.Counters.LookedUp(keys.Length - missing.Count, new LookupCost(DataBlocks: 0, OtherBlocks: 0, Bytes: 0));
-        ReadOnlySpan<int> unread = CollectionsMarshal.AsSpan(missing);
-        for (long left = room.Bytes; left > 0 && !unread.IsEmpty;)
-        {
-            int count = (int)Math.Clamp(left / Math.Max(1, room.ValueBytesMax), 1, unread.Length);
-            left -= ReadRows(unread[..count], keys, values);
-            unread = unread[count..];
-        }
-        foreach (int place in unread)
-            values[place] = LookupRoom.Unread;
-    }
-
-    /// <summary>Reads the records at some places of a lookup, and returns the bytes of their values.</summary>
-    private long ReadRows(ReadOnlySpan<int> places, ReadOnlySpan<string> keys, Span<byte[]?> values)
-    {
-        (byte[][] rows, byte[]?[] found) = (new byte[places.Length][], new byte[]?[places.Length]);
-        for (int i = 0; i < rows.Length; i++)
-            rows[i] = RecordKey.Of(_generation, keys[places[i]]);
-        _store.Counters.LookedUp(rows.Length, Database.ReadValues(rows, found));
+        byte[]?[] found = new byte[]?[missing.Count];
+        LookupCost cost = missing.Count == 0 ? new LookupCost(DataBlocks: 0, OtherBlocks: 0, Bytes: 0)
+            : Database.ReadValues([.. missing.Select(one => one.Row)], found);
+        _store.Counters.LookedUp(keys.Length, cost);
         for (int i = 0; i < found.Length; i++)
-            values[places[i]] = found[i];
-        return found.Sum(value => (long)(value?.Length ?? 0));
+            values[missing[i].Place] = found[i];
     }
 }

@@ -24,9 +24,15 @@ internal static class RecordKey
     public static byte[] Of(byte generation, string key)
     {
         byte[] row = new byte[PrefixBytes + Encoding.UTF8.GetByteCount(key)];
-        (row[0], row[1]) = (Letter, generation);
-        Encoding.UTF8.GetBytes(key, row.AsSpan(PrefixBytes));
+        Write(row, generation, key);
         return row;
+    }
+
+    /// <summary>Writes a key to the start of some bytes, and returns its length.</summary>
+    public static int Write(Span<byte> row, byte generation, string key)
+    {
+        (row[0], row[1]) = (Letter, generation);
+        return PrefixBytes + Encoding.UTF8.GetBytes(key, row[PrefixBytes..]);
     }
 
     /// <summary>The same for a key that is given as UTF-8.</summary>
