@@ -125,7 +125,25 @@ internal sealed class StorageCauses(Evidence run)
         string cause = $"The state store wrote and merged changed {(hasRecords ? "records" : "balances")} more slowly than they arrived, "
             + "so the nodes had to wait.";
         return run.Experiment.Storage.IsOnDisk && !hasRecords ? BalancesInMemory(cause) with { Kind = CauseKinds.DiskWrites }
-            : Evidence.Found(CauseKinds.DiskWrites, cause, "Use faster disks.", FasterDisks([.. run.Deployment.Containers], FasterDisk));
+            : MoreMergeThreads(cause)
+            ?? Evidence.Found(CauseKinds.DiskWrites, cause, "Use faster disks.", FasterDisks([.. run.Deployment.Containers], FasterDisk));
+    }
+
+    /// <summary>Null unless merging the offered load needs more CPU time than its threads have.</summary>
+    private Diagnosis? MoreMergeThreads(string cause)
+    {
+        Container[] executing = [.. run.Deployment.Containers.Where(c => c.Role != NodeRole.Slim)];
+        StoreModel store = executing.Select(c => StoreModel.Of(run.Experiment, c))
+            .MaxBy(model => model.Sharing * model.MergeCpuSecondsPerTransaction / model.MergeThreads)!;
+        double busy = run.Result.Throughput.OfferedTps * store.Sharing * store.MergeCpuSecondsPerTransaction;
+        int threads = (int)Math.Min(StoreScale.MergeThreadsMax, Math.Ceiling(busy / LoadShares.Saturated));
+        if (run.Experiment.Storage.Engine != StateEngine.RocksDb || threads <= store.MergeThreads)
+            return null;
+        Container[] small = [.. executing.Where(c => c.Cores < 2 * threads * c.Processes)];
+        int factor = (int)Math.Ceiling(small.Select(c => 2.0 * threads * c.Processes / c.Cores).DefaultIfEmpty().Max());
+        return Evidence.Found(CauseKinds.DiskWrites, $"{cause} A process merges on {Counted.Of(store.MergeThreads, "thread")}.",
+            $"Merge on {threads} threads{(small.Length > 0 ? ", and add cores for them" : "")}.",
+            [$"storage.mergeThreads={threads}", .. small.Length > 0 ? run.Changes.Cores(small, factor) : []]);
     }
 
     /// <summary>A node has refused a snapshot for lack of disk space.</summary>

@@ -45,6 +45,11 @@ internal static class OrderRisks
             yield return $"The loss of {OrderWords.AnyOf(stoppers)} stops the network{Spare(deployment)}.";
         foreach (string risk in SnapshotWords.Risks(design).Concat(ThinMargin(design, rules)))
             yield return risk;
+        if (deployment.Containers.Max(c => StoreModel.Of(design.Experiment, c).ClosedShare) is > 0 and double closed)
+        {
+            yield return $"A node has too little memory to keep {NumberFormat.Percent(closed)} of its state's files open, so its lookups "
+                + "read far more. The design allows for that; more memory or a larger storage.writeBuffer avoids it.";
+        }
         if (ArchiveWords.Refill(design) is { Length: > 0 } refill)
             yield return refill;
         if (TcpBuffers.Of(design.Experiment, design.Target.Tps) is { } buffers)
@@ -71,6 +76,8 @@ internal static class OrderRisks
             + $"\"{design.Experiment.Costs.Name}\". Calibrate one machine before you rely on it.";
         if (OrderWords.Guessed(design) is { Length: > 0 } guessed)
             yield return $"These figures are guesses: {guessed}.";
+        if (design.Experiment.RecordLimits().HasRecords && design.Experiment.Costs is { RecordMergeShare: null, StoreMergePerByteNs: > 0 })
+            yield return "The cost table has no storeMergePerRecordByte, so the cost of merging records is a guess, and probably too high.";
         if (design.OutsideValidated is { } outside)
             yield return $"The design is far outside the range in which the model was validated, so its error is unknown: {outside}.";
         if (deployment.Gateways.Count > 0 && deployment.Containers.DistinctBy(c => c.Region).Count() > 1)

@@ -32,7 +32,7 @@ public sealed class RecordMixTests
     [InlineData("{name: a, share: 100%, records: {size: 1KB}}", "seed=1", "[0].records", "from 1 to 128")]
     [InlineData("{name: a, share: 100%, records: {reads: 100, changes: 29, size: 1B}}", "seed=1", "[0].records", "names 129 records")]
     [InlineData("{name: a, share: 100%, records: {reads: 1}}", "seed=1", "[0].records", "size")]
-    [InlineData("{name: a, share: 100%, records: {reads: 9, size: 1MB}}", "seed=1", "", "fewer or smaller records")]
+    [InlineData("{name: a, share: 100%, records: {reads: 9, size: 1MB}}", "seed=1", "[0].records", "fewer or smaller records")]
     [InlineData("{name: a, share: 100%, size: 90B, records: {reads: 1, size: 1KB}}", "seed=1", "[0].size", "and 1 record has from 110B")]
     [InlineData(Changes, "workload.records.existing=0", "[0].records", "raise `workload.records.existing`")]
     [InlineData(Deletes, "workload.records.existing=0", "[0].records", "raise `workload.records.existing`")]
@@ -44,6 +44,16 @@ public sealed class RecordMixTests
 
         Assert.StartsWith($"workload.mix{path}", error.Path, StringComparison.Ordinal);
         Assert.Contains(words, error.Message, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void A_rare_large_record_neither_forbids_many_small_ones_nor_shrinks_their_batches()
+    {
+        ScenarioReading reading = Read("{name: a, share: 99.99%, writes: 0, records: {changes: 20, size: 100B}}, "
+            + "{name: b, share: 0.01%, writes: 0, records: {creates: 1, size: 512KB}}");
+
+        Assert.Empty(reading.Errors);
+        Assert.InRange(reading.Experiment!.CallsPerBatch(), 1_000, 1_200);
     }
 
     [Fact]
@@ -125,9 +135,10 @@ public sealed class RecordMixTests
 
     [Theory]
     [InlineData("5K", 0, 0)]
-    [InlineData("15K", 0.1, 0.4)] // All fit into the cache, but a changed record leaves its cached block.
+    [InlineData("15K", 0, 0)] // All fit into the cache of written records.
+    [InlineData("30K", 0.2, 0.5)]
     [InlineData("400K", 0.8, 1)]
-    [InlineData("1000M", 2.8, 3.1)] // Filters and indexes have outgrown the cache too.
+    [InlineData("1000M", 3.8, 4.1)] // Filters and indexes have outgrown the cache too, and most files must be opened first.
     public void The_more_records_outgrow_the_cache_the_more_a_transaction_reads(string existing, double least, double most) =>
         Assert.InRange(StoreOf(Changes, $"workload.records.existing={existing}").DiskReadsPerTransaction, least, most);
 
@@ -137,11 +148,11 @@ public sealed class RecordMixTests
             .DiskReadsPerTransaction);
 
     [Fact]
-    public void A_record_with_a_block_of_its_own_gains_nothing_from_the_cache_if_every_call_changes_it()
+    public void A_record_with_a_block_of_its_own_gains_only_from_the_written_records_if_every_call_changes_it()
     {
-        StoreModel store = StoreOf(Changes.Replace("1KB", "4KB", StringComparison.Ordinal), "workload.records.existing=4K");
+        StoreModel store = StoreOf(Changes.Replace("1KB", "4KB", StringComparison.Ordinal), "workload.records.existing=16K");
 
-        // Half a write buffer of 8 MB answers for about a quarter of these records.
+        // The 18 MB of written records answer for about a quarter of these records.
         Assert.InRange(store.DiskReadsPerTransaction, 0.65, 0.85);
     }
 

@@ -77,7 +77,8 @@ internal static class CostTableBuilder
             StateBytesPerTransaction = table.GetOr(CostKeys.StateBytesPerTransaction, null)?.Value
                 ?? new ByteCount((long)Math.Ceiling(Math.Max(1, table.Get(CostKeys.StoreReadsPerTransaction) * accountSize))),
             StoreMergePerByteNs = Ns(CostKeys.StoreMergePerByte),
-            StoreRecordSpeedup = table.GetOr(CostKeys.StoreRecordSpeedup, 1),
+            RecordMergeShare = Ns(CostKeys.StoreMergePerByte) is > 0 and double ofAccounts
+                ? table.GetOr(CostKeys.StoreMergePerRecordByte, null)?.Value / ofAccounts : null,
             StoreCompressionRatio = table.Get(CostKeys.StoreCompressionRatio),
             Quantum = table.Get(CostKeys.Quantum),
             Node = OfNode(table),

@@ -16,8 +16,7 @@ public sealed record CostStatement(string Key, double Value, double? Uncertainty
         "diskBandwidth" or "diskReadBandwidth" => "bytesPerSecond",
         "diskReadIops" => "perSecond",
         "stateBytesPerTransaction" => "bytes",
-        "verifyGroupSpeedup" or "diskQueueDepth" or "storeReadsPerTransaction" or "storeReadAhead" or "storeCompressionRatio"
-            or "storeRecordSpeedup" => "number",
+        "verifyGroupSpeedup" or "diskQueueDepth" or "storeReadsPerTransaction" or "storeReadAhead" or "storeCompressionRatio" => "number",
         _ => NodeCostKey.All.FirstOrDefault(k => k.Name == Key)?.Unit switch
         {
             NodeCostUnit.Bytes => "bytes",

@@ -36,6 +36,11 @@ internal static class DeclarationRules
         IReadOnlyList<string> kinds = application.Kinds ?? [];
         if (kinds.Count is 0 or > TransactionMix.KindsMax)
             yield return $"{type}.Kinds has {kinds.Count} names; list 1 to {TransactionMix.KindsMax} kinds of transactions";
+        for (int kind = 0; records.HasRecords && kind < kinds.Count; kind++)
+        {
+            if (application.RecordBytesMaxOf(kind) is var bytes && (bytes < 0 || bytes > records.ValueBytesMax))
+                yield return $"{type}.RecordBytesMaxOf({kind}) is {bytes}; use 0 to {records.ValueBytesMax}, its RecordBytesMax";
+        }
         foreach (IGrouping<string, string> kind in kinds.GroupBy(name => name, StringComparer.Ordinal))
         {
             if (!IsName(kind.Key))

@@ -104,10 +104,10 @@ internal static class CostKeys
         "State that a transaction writes, before write amplification.") { DefaultNote = "from `base`, else the size of the accounts" };
     public static readonly Key<Stated<double>> StoreMergePerByte = Cost("storeMergePerByte",
         "CPU time per byte that compaction merges, before compression.");
-    public static readonly Key<double> StoreRecordSpeedup = new("storeRecordSpeedup", Quantities.Number.Between(1, 30),
-        "How many times as fast, per byte, records of 4 KB are flushed and merged as accounts, from 1 to 30.")
+    public static readonly Key<Stated<double>> StoreMergePerRecordByte = new("storeMergePerRecordByte", CpuCost,
+        "CPU time per byte of records of 1 KB that the store flushes or merges. Smaller records cost more per byte.")
     {
-        DefaultNote = "from `base`, else 1",
+        DefaultNote = "from `base`, else the costs of accounts",
     };
     public static readonly Key<double> StoreCompressionRatio = new("storeCompressionRatio", Quantities.Probability.Positive(),
         "Compressed size divided by original size of the state, with `storage.compression`.") { DefaultNote = FromBase };
@@ -121,14 +121,15 @@ internal static class CostKeys
     public static readonly IReadOnlyList<Key> OfNode = [.. NodeCostKey.All.Select(NodeKey)];
 
     /// <summary>Costs that are derived from others if neither a table nor its bases state them.</summary>
-    public static readonly IReadOnlyList<Key> Derived = [VerifyGroupSpeedup, DiskReadBandwidth, StateBytesPerTransaction, StoreRecordSpeedup];
+    public static readonly IReadOnlyList<Key> Derived =
+        [VerifyGroupSpeedup, DiskReadBandwidth, StateBytesPerTransaction, StoreMergePerRecordByte];
 
     /// <summary>All costs.</summary>
     public static readonly IReadOnlyList<Key> Costs = [MessageConstant, MessagePerByte, CompressPerByte, DecompressPerByte, VerifySignature,
         VerifyGroupSpeedup, HashConstant, HashPerByte, BatchPerTransaction, RequestPerTransaction, SerialPerTransaction, SerialPerCopy,
         ApplyPerTransaction, ContextSwitch, DiskSyncLatency, DiskBandwidth, DiskReadBandwidth, DiskReadIops, DiskQueueDepth,
         DiskReadLatency, StoreReadCpu, StoreMissCpu, StoreReadsPerTransaction, StoreReadAhead, StateBytesPerTransaction, StoreMergePerByte,
-        StoreRecordSpeedup, StoreCompressionRatio, Quantum, .. OfNode];
+        StoreMergePerRecordByte, StoreCompressionRatio, Quantum, .. OfNode];
 
     /// <summary>Costs that a table or its bases must state.</summary>
     public static readonly IReadOnlyList<Key> Required = [.. Costs.Except(Derived).Except(OfNode)];

@@ -38,6 +38,7 @@ storeMissCpu: { value: 20.2us, uncertainty: 0.26, source: "measured: fitted to l
 storeReadsPerTransaction: 2
 storeReadAhead: 4
 storeMergePerByte: { value: 17.7ns, uncertainty: 0.21, source: "measured: fitted to live reference networks" }
+storeMergePerRecordByte: { value: 3.9ns, uncertainty: 0.4, source: "converted: 2.54 ns on a newer EPYC, times the ratio of 1.54 between the speeds of the two machines" }
 storeCompressionRatio: 1
 quantum: 1ms
 wakeUp: { value: 6.26us, uncertainty: 0.14, source: "measured: fitted to live reference networks; known only together with messageConstant" }

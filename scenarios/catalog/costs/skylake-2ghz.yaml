@@ -42,6 +42,7 @@ storeMissCpu: { value: 30.2us, uncertainty: 0.35, source: "measured: fitted to l
 storeReadsPerTransaction: 2
 storeReadAhead: 4
 storeMergePerByte: { value: 35.1ns, uncertainty: 0.29, source: "measured: fitted to live reference networks; times 1.05 for busy siblings" }
+storeMergePerRecordByte: { value: 7.7ns, uncertainty: 0.5, source: "converted: the cost in epyc-milan, times the ratio of storeMergePerByte between the two tables" }
 storeCompressionRatio: 1
 quantum: 1ms
 wakeUp: { value: 8.7us, uncertainty: 0.24, source: "measured: fitted to live reference networks; known only together with messageConstant; times 1.05 for busy siblings" }

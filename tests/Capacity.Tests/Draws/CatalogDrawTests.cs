@@ -33,9 +33,12 @@ public sealed class CatalogDrawTests
     {
         IScenarioDraws scenario = ScenarioReader.Read(name).Draws!;
         var study = new DrawStudy(scenario, new SharedDimensions([scenario]), 1);
-        double lowest = CeilingLadder.Of(study.Experiment(0)!)[0].Tps;
+        (Ceiling lowest, double found) = (CeilingLadder.Of(study.Experiment(0)!)[0], study.ClosedForm(0));
+        bool IsFullAt(double tps) => CeilingLadder.Overloads(study.Experiment(0)!, tps).Any(one => one.Rung.Resource == lowest.Resource);
 
-        Assert.InRange(study.ClosedForm(0), lowest * 0.9998, lowest * 1.00001);
+        // A resource whose use drops with larger batches becomes full twice, and either rate may be found.
+        bool becomesFullAgain = found > lowest.Tps && !IsFullAt(found) && IsFullAt(found * 1.0002);
+        Assert.True(becomesFullAgain || (found >= lowest.Tps * 0.9998 && found <= lowest.Tps * 1.00001), $"{found} for {lowest.Tps}");
     }
 
     [Theory]

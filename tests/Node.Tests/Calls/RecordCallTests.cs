@@ -5,6 +5,7 @@ using Aurigraph.Applications.Records;
 using Aurigraph.Applications.Schedules;
 using Aurigraph.Node.Calls;
 using Aurigraph.Node.Ledger;
+using Aurigraph.Node.Records;
 using Aurigraph.Node.Transactions;
 using TransferOutcome = Aurigraph.Node.Ledger.TransferOutcome;
 
@@ -114,6 +115,52 @@ public sealed class RecordCallTests
         Assert.Equal((0, 1, 0), (graph.Take(), graph.Take(), graph.Ready));
     }
 
+    [Theory]
+    [InlineData(10, TransferOutcome.Applied)]
+    [InlineData(11, TransferOutcome.Invalid)]
+    public void A_kind_may_have_a_lower_limit(int bytes, TransferOutcome expected)
+    {
+        var application = new Doing((_, values) => Caught(() => values.Put("old", new byte[bytes]))) { KindBytesMax = 10 };
+
+        Assert.Equal(expected, new ExecutionLane(application, Accounts) { Records = _records }.Run(Encoded(["old"], []), _book));
+    }
+
+    [Fact]
+    public void A_record_that_was_not_looked_up_is_read_when_the_call_uses_it()
+    {
+        _records["far"] = _records["unused"] = LookupRoom.Unread;
+        List<string> read = [];
+        _records.Reader = key =>
+        {
+            read.Add(key);
+            return "away"u8.ToArray();
+        };
+
+        TransferOutcome outcome = Run([], ["far", "unused"], (_, values) => values.Has("far") && values.GetText("far") == "away");
+
+        Assert.Equal(TransferOutcome.Applied, outcome);
+        Assert.Equal(["far"], read);
+    }
+
+    [Fact]
+    public void A_failure_to_read_such_a_record_stops_the_node_although_the_application_catches_it()
+    {
+        (_records["far"], _records.Reader) = (LookupRoom.Unread, _ => throw new InvalidOperationException("the disk fails"));
+
+        Assert.Throws<InvalidOperationException>(() => Run([], ["far"], (_, values) => Caught(() => values.Has("far"))));
+    }
+
+    [Fact]
+    public void A_call_is_weighed_by_the_versions_that_can_still_execute_it()
+    {
+        var second = new Doing { Version = 2, KindBytesMax = 100, Previous = new Doing() };
+        var named = new NamedRecords(second, new ExecutionSchedule([new EarlierVersion(1, LastEntry: 50)], []));
+
+        Assert.Equal(3, Call.KeysIn(Encoded(["ключ", "a/b"], ["c"])));
+        Assert.Equal(3 * (ValueBytesMax + RecordKeys.BytesMax), named.BytesOf(kind: 0, keys: 3, committed: 49));
+        Assert.Equal(3 * (100 + RecordKeys.BytesMax), named.BytesOf(kind: 0, keys: 3, committed: 50));
+    }
+
     private static bool Caught(Action action)
     {
         _ = Record.Exception(action);
@@ -136,7 +183,11 @@ public sealed class RecordCallTests
         public IEnumerable<string> Lines =>
             this.Select(row => $"{row.Key}={Encoding.UTF8.GetString(row.Value)}").Order(StringComparer.Ordinal);
 
+        public Func<string, byte[]?> Reader { get; set; } = _ => null;
+
         public byte[]? Get(string key) => this.GetValueOrDefault(key);
+
+        public byte[]? ReadNow(string key) => Reader(key);
 
         public void Put(string key, byte[]? value)
         {
@@ -150,11 +201,17 @@ public sealed class RecordCallTests
     {
         public string Name => "doing";
 
-        public int Version => 1;
+        public int Version { get; init; } = 1;
+
+        public IApplication? Previous { get; init; }
+
+        public int KindBytesMax { get; init; } = ValueBytesMax;
 
         public IReadOnlyList<string> Kinds => ["any"];
 
         public int RecordBytesMax => ValueBytesMax;
+
+        public int RecordBytesMaxOf(int kind) => KindBytesMax;
 
         public void Generate(TransactionDraft draft) => throw new NotSupportedException();
 

@@ -39,6 +39,42 @@ public sealed class OutgoingSnapshotTests
     }
 
     [Fact]
+    public void The_window_grows_by_what_is_confirmed_and_begins_again_after_a_time_out()
+    {
+        const long WindowMax = 16 * SnapshotPart.BytesMax;
+        var snapshot = new OutgoingSnapshot(total: 1L << 40, rate: 1L << 50);
+        long SendAll()
+        {
+            long sent = 0;
+            for (; snapshot.Next(_now += Duration.FromMilliseconds(1), WindowMax) is { } part; sent += part.Length)
+                snapshot.Sent(part, _now);
+            return sent / SnapshotPart.BytesMax;
+        }
+
+        List<long> rounds = [];
+        while (rounds.Count < 4)
+        {
+            rounds.Add(SendAll());
+            snapshot.Arrived(rounds.Sum() * SnapshotPart.BytesMax, _now);
+        }
+        SendAll();
+        snapshot.Check(_now += Duration.FromSeconds(1));
+
+        Assert.Equal([4, 8, 16, 16], rounds);
+        Assert.Equal(4, SendAll());
+    }
+
+    [Fact]
+    public void A_late_timer_does_not_lower_the_rate()
+    {
+        Send();
+        _now += _snapshot.Wait(_now) + Duration.FromMilliseconds(20);
+        Send();
+
+        Assert.Equal(0.236, _snapshot.Wait(_now).Seconds, 6);
+    }
+
+    [Fact]
     public void After_a_loss_sending_resumes_after_the_last_received_byte()
     {
         SnapshotPart first = Send();

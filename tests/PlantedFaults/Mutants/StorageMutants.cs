@@ -48,7 +48,7 @@ internal static class StorageMutants
             + "                throw new StoreFailedException(path, \"the clock is behind\", null!);\n"
             + "            var folder = new DataFolder(path, found, held, time);"),
         Of("a deleted record stays on disk", "States/Keyed/DatabaseRecords.cs",
-            "Database.Remove(RecordKey.Of(_generation, keys[i]));", "{ }"),
+            "Database.Remove(key);", "{ }"),
         Of("records are written before the file of their whole checkpoint", "States/Whole/WholeCheckpointStore.cs",
             "using AccountFileWriter file = NewFile();",
             "_records?.StageChanges(); _database.Commit(true); using AccountFileWriter file = NewFile();"),

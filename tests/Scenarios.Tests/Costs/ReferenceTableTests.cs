@@ -26,7 +26,8 @@ public sealed class ReferenceTableTests
         CostTableContent validated = Read(Path.Combine(RepositoryFolder.Root, "scenarios", "validation", "live", "costs.yaml"));
         CostTableContent measured = Read(ReferenceTables.Measured);
 
-        Assert.Equal(validated.Costs, measured.Costs);
+        // No design of that validation has records.
+        Assert.Equal(validated.Costs, measured.Costs.Where(cost => cost.Key != "storeMergePerRecordByte"));
         Assert.Equal(validated.MachineSpeed, measured.MachineSpeed);
         Assert.Contains(measured.Version!, ReferenceTables.ReleasesWithSameCosts, StringComparer.Ordinal);
     }

@@ -99,7 +99,8 @@ public sealed class LaggardTests
             workload: { accounts: { count: 10M }, stages: [ { rate: 20/s, for: rest } ] }
             faults: [ { at: 2s, crash: validator-3, restartAfter: 4s }, { at: 6001ms, slow: validator-3, disk: 0.01, for: 10s } ]
             """);
-        Assert.InRange(result.Nodes.Single(n => n.Id.ToString() == "validator-3").IngressBytes, 10e6, (5 * 5e6) + 2e6);
+        // A window of 4 MB may wait for the disk.
+        Assert.InRange(result.Nodes.Single(n => n.Id.ToString() == "validator-3").IngressBytes, 10e6, (5 * 5e6) + 4e6 + 1e6);
         Assert.StartsWith("validator-3, a voter, did not catch up", result.Warnings[0].Text, StringComparison.Ordinal);
     }
 

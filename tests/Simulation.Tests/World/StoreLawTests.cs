@@ -49,10 +49,18 @@ public sealed class StoreLawTests
     [Fact]
     public void Merging_on_one_thread_limits_the_rate_and_stalls_applying()
     {
-        string scenario = Scenario(1, "storeMergePerByte: 20ns", offered: 20, "");
+        string scenario = Scenario(1, "storeMergePerByte: 20ns", offered: 20, "mergeThreads: 1");
         RunResult result = Given.Result(scenario);
         Given.Within(0.05, 1 / Model(scenario).MergeCpuSecondsPerTransaction, result.Throughput.CommittedTps);
         Assert.True(result.Storage.StallMs > 1_000, $"Stalled for {result.Storage.StallMs} ms of 6 s.");
+    }
+
+    [Fact]
+    public void Each_further_thread_merges_as_much_again()
+    {
+        string scenario = Scenario(1, "storeMergePerByte: 20ns", offered: 40, "mergeThreads: 3");
+
+        Given.Within(0.05, 3 / Model(scenario).MergeCpuSecondsPerTransaction, Given.Result(scenario).Throughput.CommittedTps);
     }
 
     [Theory]

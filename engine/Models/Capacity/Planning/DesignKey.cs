@@ -33,6 +33,7 @@ internal sealed record DesignKey(string Path, Func<Design, string> Text, Func<De
         new("storage.state", d => Lower(d.Experiment.Storage.State), CopyState),
         new("storage.checkpointInterval", d => Auto(d.Experiment.Storage.CheckpointInterval),
             (from, to) => to.WithState(StateMode.Memory, from.Experiment.Storage.CheckpointInterval)),
+        Of("storage.mergeThreads", e => e.Storage.MergeThreads, (e, v) => e with { Storage = e.Storage with { MergeThreads = v } }, Auto),
         Of("crypto.verify", e => e.Crypto.Verify, (e, v) => e with { Crypto = e.Crypto with { Verify = v } }, Place),
         OfDisk("SyncLatency", disk => Plain(disk.SyncLatency)),
         OfDisk("Bandwidth", disk => Disk(disk.Writes)),

@@ -5,7 +5,7 @@ using static Aurigraph.Capacity.Hardware.KeyText;
 
 namespace Aurigraph.Capacity.Planning;
 
-/// <summary>Raises the limits that cost only memory: windows, mempools and write buffers. No limit ever falls.</summary>
+/// <summary>Raises the limits that cost only memory: windows, mempools, write buffers and threads. No limit ever falls.</summary>
 internal static class FlowLimits
 {
     /// <summary>Ceilings of windows and mempools have no queues. At high rates, this node's threads and collections delay work for tens of
@@ -42,6 +42,7 @@ internal static class FlowLimits
         Resources.BodyWindow => BodyWindow(design, use),
         Resources.Window or Resources.AppendWindow =>
             design.With(e => e with { Network = e.Network with { Window = Upwards(e.Network.Window, use) } }),
+        Resources.StoreMerging => design.With(e => WithMergeThreads(e, use)),
         Resources.Uncommitted => design.With(e => e with
         {
             Consensus = e.Consensus with { MaxUncommittedBytes = Upwards(e.Consensus.MaxUncommittedBytes, use) },
@@ -64,6 +65,14 @@ internal static class FlowLimits
         return !design.Entries.Any(Grows) ? design : design.WithContainers(c => !Grows(c) ? c
             : IsLimitedByMemory(c) ? c with { Memory = ContainerSizes.Memory(2.0 * c.Memory.Bytes) }
             : c with { WriteBuffer = c.WriteBuffer * 2L });
+    }
+
+    /// <summary>The cores for these threads follow from their work.</summary>
+    private static ExperimentDefinition WithMergeThreads(ExperimentDefinition e, double use)
+    {
+        int now = e.Deployment.Containers.Where(c => c.Role == NodeRole.Validator).Min(c => StoreScale.Of(e, c).MergeThreads);
+        int wanted = Math.Min(StoreScale.MergeThreadsMax, (int)Math.Ceiling(now * Math.Min(use, StoreScale.MergeThreadsMax)));
+        return e.Storage.Engine != StateEngine.RocksDb || wanted <= now ? e : e with { Storage = e.Storage with { MergeThreads = wanted } };
     }
 
     private static Design Mempool(Design design, double use)

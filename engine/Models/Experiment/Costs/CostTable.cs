@@ -139,21 +139,20 @@ public sealed partial record CostTable
     /// <summary>CPU time per byte that compactions merge, before compression, nanoseconds.</summary>
     public double StoreMergePerByteNs { get; init; }
 
-    /// <summary>How many times as fast, per byte, records of <see cref="LargeRowBytes"/> are flushed and merged as accounts; from 1 to
-    /// 30.</summary>
-    public double StoreRecordSpeedup { get; init; } = 1;
+    /// <summary>The CPU time of merging a byte of records of <see cref="RecordBytes"/>, as a share of <see cref="StoreMergePerByteNs"/>, so
+    /// that both are scaled together. Not negative; null if the table states none.</summary>
+    public double? RecordMergeShare { get; init; }
 
-    /// <summary>The size of the records for which <see cref="StoreRecordSpeedup"/> is stated, bytes.</summary>
-    public const int LargeRowBytes = 4_000;
+    /// <summary>The size of the records for which <see cref="RecordMergeShare"/> is stated, bytes.</summary>
+    public const int RecordBytes = 1_000;
 
-    /// <summary>The CPU time of flushing or merging a byte of records, relative to a byte of accounts; above 0. It has a part for each row
-    /// and a part for each byte, which follow from <see cref="StoreRecordSpeedup"/>.</summary>
+    /// <summary>The CPU time of flushing or merging a byte of records, nanoseconds; null if the table states none.</summary>
     /// <param name="rowBytes">The size of a record with its key; at least 1.</param>
-    public double RecordCostFactor(double rowBytes)
+    public double? MergePerRecordByteNs(double rowBytes)
     {
-        const double AccountBytes = StorageSettings.UsualAccountSize;
-        double perRow = (1 - (1 / StoreRecordSpeedup)) / ((1 / AccountBytes) - (1.0 / LargeRowBytes));
-        return 1 + (perRow * ((1 / rowBytes) - (1 / AccountBytes)));
+        // Measured with RocksDB, for rows of 125 to 4,000 bytes: a row costs about as much as this many further bytes.
+        const double RowCostBytes = 500;
+        return RecordMergeShare * StoreMergePerByteNs * (1 + (RowCostBytes / rowBytes)) / (1 + (RowCostBytes / RecordBytes));
     }
 
     /// <summary>Size of compressed blocks relative to the state in them, in (0, 1].</summary>

@@ -197,7 +197,10 @@ internal sealed class StoreDerivation
         double misses = (accounts.ReadsPerTransaction * (1 - accounts.HitRatio)) + records.Misses;
         double blockBytes = Mean(accounts.BlockBytesOnDisk, accounts.DiskReadsPerTransaction,
             Math.Max(records.BlockBytes, _buffered?.MissBytes ?? 0), records.Blocks);
-        double costFactor = Costs.RecordCostFactor(records.Load.WrittenRowBytes);
+        double? measuredNs = Costs.MergePerRecordByteNs(records.Load.WrittenRowBytes);
+        (double mergeNs, double flushNs) = (Costs.StoreMergePerByteNs, Costs.Node.Of(NodeCost.FlushPerByte));
+        (double mergeFactor, double flushFactor) = (FactorOn(mergeNs), FactorOn(flushNs));
+        double FactorOn(double ofAccountsNs) => measuredNs is { } ofRecords && ofAccountsNs > 0 ? ofRecords / ofAccountsNs : 1;
         double perMerge = LeveledTree.Level0Files * records.TransactionsPerFlush;
         return accounts with
         {
@@ -214,9 +217,9 @@ internal sealed class StoreDerivation
             LoggedPerByte = 1,
             FlushedPerByte = PerByte(accounts.FlushedPerByte, flushed),
             MergedPerByte = PerByte(accounts.MergedPerByte, merged),
-            MergeCpuPerByteNs = PerByte(accounts.MergeCpuPerByteNs, merged * costFactor * Costs.StoreMergePerByteNs),
-            FlushCpuPerByteNs = PerByte(accounts.FlushCpuPerByteNs, flushed * costFactor * Costs.Node.Of(NodeCost.FlushPerByte)),
-            RowCostFactor = PerByte(1, costFactor),
+            MergeCpuPerByteNs = PerByte(accounts.MergeCpuPerByteNs, merged * mergeFactor * mergeNs),
+            FlushCpuPerByteNs = PerByte(accounts.FlushCpuPerByteNs, flushed * flushFactor * flushNs),
+            CostFactors = (PerByte(1, flushFactor), PerByte(1, mergeFactor)),
             TransactionsPerMerge = accounts.TransactionsPerMerge > 0 ? Math.Min(accounts.TransactionsPerMerge, perMerge) : perMerge,
             CheckpointTransactionsMax = transactions,
         };

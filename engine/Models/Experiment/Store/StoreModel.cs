@@ -100,8 +100,8 @@ public sealed record StoreModel
     /// <summary>CPU time of flushes per byte of state, nanoseconds.</summary>
     public double FlushCpuPerByteNs { get; init; }
 
-    /// <summary>What flushing or merging a byte of this store costs, relative to a byte of accounts; above 0.</summary>
-    public double RowCostFactor { get; init; } = 1;
+    /// <summary>What flushing and merging a byte of this store cost, relative to a byte of accounts; not negative.</summary>
+    public (double Flush, double Merge) CostFactors { get; init; } = (1, 1);
 
     /// <summary>How many stores share the threads for flushes and those for compactions; at least 1.</summary>
     public int Sharing { get; init; } = 1;

@@ -44,7 +44,7 @@ public static class CalibratedTable
                 .. reference.Costs.Select(cost => result.Costs.FirstOrDefault(m => m.Key == cost.Key) is { } measured
                     ? Statement(measured) : Unmeasured(cost)),
                 // The reference table has neither.
-                .. result.Costs.Where(m => m.Key is VerifyGroupSpeedupProbe.Name or StoreRecordSpeedupProbe.Name).Select(Statement),
+                .. result.Costs.Where(m => m.Key is VerifyGroupSpeedupProbe.Name or StoreMergePerByteProbe.OfRecords).Select(Statement),
             ],
         };
     }

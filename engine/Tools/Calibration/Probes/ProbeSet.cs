@@ -63,9 +63,8 @@ internal sealed class ProbeSet : IDisposable
             yield return Add(new DiskReadIopsProbe(folder));
             yield return Add(new DiskReadLatencyProbe(folder));
         }
-        StoreMergePerByteProbe merges = Add(new StoreMergePerByteProbe(folder));
-        yield return merges;
-        yield return new StoreRecordSpeedupProbe(merges, Add(new StoreMergePerByteProbe(folder, CostTable.LargeRowBytes)));
+        yield return Add(new StoreMergePerByteProbe(folder));
+        yield return Add(new StoreMergePerByteProbe(folder, CostTable.RecordBytes));
         DurableLog log = Add(new DurableLog(folder));
         yield return new LogWriteConstantProbe(log);
         yield return new LogWritePerByteProbe(log);

@@ -6,6 +6,9 @@ namespace Aurigraph.Calibration.Probes;
 /// time of the whole process, in which nothing else runs meanwhile.</summary>
 internal sealed class StoreMergePerByteProbe : ICostProbe
 {
+    /// <summary>The name of the cost for rows that are not accounts.</summary>
+    public const string OfRecords = "storeMergePerRecordByte";
+
     private const int Accounts = 100_000;
 
     /// <summary>The file that is merged into the store updates one in so many accounts.</summary>
@@ -29,14 +32,16 @@ internal sealed class StoreMergePerByteProbe : ICostProbe
     }
 
     /// <inheritdoc/>
-    public string Key => "storeMergePerByte";
+    public string Key => HasAccounts ? "storeMergePerByte" : OfRecords;
 
     /// <inheritdoc/>
-    public string Source =>
-        $"measured: CPU time of a RocksDB compaction that merges {Accounts / Every} accounts into {Accounts}, per byte written";
+    public string Source => "measured: CPU time of a RocksDB compaction that merges "
+        + $"{Rows / Every} {(HasAccounts ? "accounts" : "records")} into {Rows}, per byte written";
 
     /// <summary>Not covered: compactions of large files, which have relatively less overhead.</summary>
     public double Substitute => 0.2;
+
+    private bool HasAccounts => _rowBytes == SampleRows.AccountBytes;
 
     private int Rows => Accounts * SampleRows.AccountBytes / _rowBytes;
 

@@ -105,7 +105,7 @@ internal static class SystemdUnits
             Restart=on-failure
             RestartSec=2s
             TimeoutStopSec=20s
-            LimitNOFILE=65536
+            LimitNOFILE=524288
             CPUQuota={Math.Max(limits.Cores * 100, 0.1):0.#}%
             MemoryMax={limits.Memory.Bytes}
             MemorySwapMax=0

@@ -9,7 +9,8 @@ namespace Aurigraph.Storage.States;
 /// <para>Reads: a lookup that misses the cache reads one small block with direct I/O, without read-ahead. The page cache would only hold
 /// the same blocks a second time.</para>
 /// <para>Writes: flushes and compactions use direct I/O too, because new pages of the page cache cost as much CPU time as merging. Other
-/// files are written back while they grow, since dirty pages count against a container's memory limit and cannot be reclaimed.</para></summary>
+/// files are written back while they grow, since dirty pages count against a container's memory limit and cannot be
+/// reclaimed.</para></summary>
 internal sealed class RocksOptions : IDisposable
 {
     /// <summary>After how many bytes of a file the kernel is told to write them back.</summary>

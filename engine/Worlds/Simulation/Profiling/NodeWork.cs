@@ -54,7 +54,7 @@ internal sealed class NodeWork(SimulatedNode node, CostTable costs)
             times[WorkKind.Signatures] = threads.Meter.Verified * costs.VerifySignatureNs;
         times[WorkKind.StateReads] +=
             ((store.Lookups - (node.Threads?.LookupsOnLoop ?? 0)) * node.Container.Store.ReadCpuNs) + (store.Blocks * costs.StoreMissCpuNs);
-        times[WorkKind.StateWrites] += store.Merged * node.Container.Store.RowCostFactor * costs.StoreMergePerByteNs;
+        times[WorkKind.StateWrites] += store.Merged * node.Container.Store.CostFactors.Merge * costs.StoreMergePerByteNs;
         return times;
     }
 

@@ -21,7 +21,7 @@ internal sealed class Flushing(NodeThreads threads, StoreShape shape) : IKernelE
     /// <summary>Flushes bytes of state.</summary>
     public void Add(long bytes)
     {
-        double cost = threads.Meter.Cost(NodeCost.FlushPerByte, bytes * shape.Model.FlushedPerByte * shape.Model.RowCostFactor);
+        double cost = threads.Meter.Cost(NodeCost.FlushPerByte, bytes * shape.Model.FlushedPerByte * shape.Model.CostFactors.Flush);
         if (cost < 1)
             return;
         _unflushed += bytes;
