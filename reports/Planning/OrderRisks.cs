@@ -22,7 +22,7 @@ internal static class OrderRisks
     /// <summary>The risks that even a short summary must name: the worst one, a node that cannot be restored, and a margin that is known to
     /// be too small.</summary>
     public static IEnumerable<string> Foremost(Plan design, PlanRules rules) =>
-        Of(design, rules).Take(1).Union(SnapshotWords.Risks(design)).Union(ThinMargin(design, rules));
+        Of(design, rules).Take(1).Union(SnapshotWords.Risks(design)).Union(EmptyCache(design)).Union(ThinMargin(design, rules));
 
     /// <summary>Whole sentences, the worst first: losing data, then stopping, then missing the target. There is at least one.</summary>
     public static IEnumerable<string> Of(Plan design, PlanRules rules)
@@ -44,6 +44,8 @@ internal static class OrderRisks
         if (Tolerance.Indispensable(design.Experiment).ToList() is [_, ..] stoppers)
             yield return $"The loss of {OrderWords.AnyOf(stoppers)} stops the network{Spare(deployment)}.";
         foreach (string risk in SnapshotWords.Risks(design).Concat(ThinMargin(design, rules)))
+            yield return risk;
+        foreach (string risk in EmptyCache(design))
             yield return risk;
         if (deployment.Containers.Max(c => StoreModel.Of(design.Experiment, c).ClosedShare) is > 0 and double closed)
         {
@@ -84,6 +86,27 @@ internal static class OrderRisks
             yield return "Finality leaves out the way from a gateway to a node in another region, which adds a round trip.";
         if (lines.Any(line => line is { Disk: { Provisioned: null, IsErasedByStop: false }, Users.Count: > 0 }))
             yield return "Local disks are lost with their machine, and several disks of one machine are striped without redundancy.";
+    }
+
+    /// <summary>Returns one risk if the design keeps up only because its caches hold the records, and otherwise none.</summary>
+    private static IEnumerable<string> EmptyCache(Plan design)
+    {
+        ExperimentDefinition experiment = design.Experiment;
+        if (RecordLoad.Of(experiment) is not { } load || experiment.Storage.Engine != StateEngine.RocksDb)
+            yield break;
+        double slowest = experiment.Deployment.Containers.Where(c => c.Role != NodeRole.Slim).Min(ColdReadsPerSecond);
+        double needed = design.Target.Tps * (load.Named - load.Creates);
+        if (needed > slowest)
+        {
+            yield return $"After a restart or a snapshot, a node has an empty cache. It then needs up to {NumberFormat.Short(needed)} "
+                + $"reads a second, but its disk allows about {NumberFormat.Short(slowest)}. Restart one node at a time, at a low load.";
+        }
+
+        double ColdReadsPerSecond(Container c)
+        {
+            var disk = DiskModel.Of(experiment.Costs, experiment.Deployment.DiskOf(c));
+            return Math.Min(disk.ReadIops, StoreModel.Of(experiment, c).ReadThreads / disk.ReadLatency.Seconds);
+        }
     }
 
     /// <summary>Returns one risk if real processes have failed at such a rate with such a margin, and otherwise none.</summary>

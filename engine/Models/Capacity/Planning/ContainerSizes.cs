@@ -16,6 +16,9 @@ internal sealed class ContainerSizes(DesignSpace space, Shortage shortage)
     /// <summary>The most that a scenario may state.</summary>
     private const double MemoryBytesMax = 1e12;
 
+    /// <summary>Some records are read from disk with any cache. Fewer reads for each transaction than this count as none.</summary>
+    private const double RecordReadsMin = 0.001;
+
     private readonly double _tps = shortage.Tps;
 
     /// <summary>The time whose bodies the window of a connection holds. A node that falls out of it is served from disk, and on slow disks
@@ -33,7 +36,7 @@ internal sealed class ContainerSizes(DesignSpace space, Shortage shortage)
     /// <param name="experiment">A design with accounts on disk, or with records.</param>
     /// <param name="container">One of its containers.</param>
     public static ByteCount WholeCache(ExperimentDefinition experiment, Container container) =>
-        CacheWithout(experiment, container, store => store.DiskReadsPerTransaction > 0);
+        CacheWithout(experiment, container, store => store.DiskReadsPerTransaction > (store.Records is null ? 0 : RecordReadsMin));
 
     /// <summary>Doubles the cache of a container until it holds the filters and indexes of its records.</summary>
     public static ByteCount IndexCache(ExperimentDefinition experiment, Container container) =>

@@ -42,7 +42,7 @@ internal static class SettingsProfiles
             ? [stated, inMemory, design => design.WithState(StateMode.Memory, null)] : [stated, inMemory];
     }
 
-    /// <summary>Records need a cache wherever the accounts are. They make whole checkpoints frequent, so no design changes to those.
+    /// <summary>Records need a cache wherever the accounts are. Their checkpoints are frequent, and so gain little from being whole.
     /// </summary>
     private static IEnumerable<Change> StatesWithRecords(ExperimentDefinition scenario)
     {

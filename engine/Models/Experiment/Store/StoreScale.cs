@@ -15,7 +15,7 @@ public sealed record StoreScale(int MergeThreads, int FlushThreads, int OpenFile
     /// <summary>A store keeps so many files open however little memory it has.</summary>
     public const int OpenFilesMin = 512;
 
-    /// <summary>Written records may fill this share of their cache. The rest is for the garbage that replacing them leaves.</summary>
+    /// <summary>Written records may fill this share of their cache. The rest is for its index.</summary>
     public const double RecordCacheFill = 0.75;
 
     /// <summary>A process merges on one thread for so many of its cores, and for so many bytes of its memory.</summary>

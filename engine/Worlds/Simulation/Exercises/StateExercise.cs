@@ -47,7 +47,7 @@ internal sealed class StateExercise(StoreBench bench, SeededGenerator draws)
             RowsAtStart = draws.OneOf(0, 1, Math.Min(40, Accounts.Count)),
             RowSize = draws.OneOf(8, 19, 32),
             ReadThreads = draws.OneOf(1, 3),
-            RecordCache = new ByteCount(draws.OneOf(0, 600, 1_000_000)),
+            RecordCache = new ByteCount(draws.OneOf(0, 2_000, 100_000)),
         };
         bench.Settings = bench.Settings with { Engine = StateEngine.RocksDb, State = state };
         Start();

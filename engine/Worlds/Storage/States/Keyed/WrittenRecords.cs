@@ -1,4 +1,4 @@
-using Aurigraph.Applications.Records;
+using System.Runtime.InteropServices;
 using Aurigraph.Experiment;
 using Aurigraph.Node.Records;
 using Aurigraph.Units;
@@ -9,54 +9,65 @@ namespace Aurigraph.Storage.States.Keyed;
 /// cannot do that, because every flush and merge moves a record to a block that is not cached. Thread-safe.
 /// <para>Only the thread that writes to the database adds records, and it passes every change through here. So a value is never older
 /// than the database's.</para>
-/// <para>Values are copied in and out, and a new value of the same size overwrites the old one. Keeping the ledger's own arrays would make
-/// the garbage collector move each of them to its oldest generation.</para></summary>
-/// <param name="size">The memory that it may take, with the garbage that it leaves.</param>
-internal sealed class WrittenRecords(ByteCount size)
+/// <para>Records are copied into a ring of large arrays, and the oldest array is reused when the ring is full. With an object for each
+/// record, a cache of gigabytes would make every full garbage collection stop the node for seconds.</para></summary>
+internal sealed class WrittenRecords
 {
-    private readonly long _bytesMax = (long)(size.Bytes * StoreScale.RecordCacheFill);
+    private const int ChunkBytesMax = 4 << 20;
+    private const int ChunksMin = 8;
+
+    /// <summary>What a record takes in the index, including the room that a table keeps for growing.</summary>
+    private const int IndexBytes = 64;
+
+    /// <summary>The index has several tables, because a table that grows holds up all lookups while it is copied.</summary>
+    private const int Tables = 64;
+
+    private static readonly int HeadBytes = Marshal.SizeOf<Head>();
+
     private readonly Lock _gate = new();
+    private readonly int _chunkBytes;
+    private readonly long _countMax;
 
-    [KeptAtRest]
-    private readonly Dictionary<string, LinkedListNode<(string Key, byte[] Value)>> _byKey = new(StringComparer.Ordinal);
+    // The chunk with the number n lies at n modulo the length. Those from _oldest to _newest are in use.
+    private readonly (byte[]? Bytes, int Used)[] _ring;
 
-    // The record that was written longest ago comes first.
-    [KeptAtRest]
-    private readonly LinkedList<(string Key, byte[] Value)> _byAge = new();
+    // From the hash of a key to the position of its record: the number of the chunk times its size, plus the offset. Of two keys with the
+    // same hash, only the one that was written last is found.
+    private readonly Dictionary<ulong, long>?[] _index = new Dictionary<ulong, long>?[Tables];
+    private long _oldest;
+    private long _newest;
 
-    private long _bytes;
+    // The records in the ring, including those that have been replaced.
+    private long _count;
 
-    // The array of the record that was removed last. In a full cache, the next new record takes it.
-    private byte[]? _spare;
+    /// <summary>Creates an empty cache, which takes its memory as it fills.</summary>
+    /// <param name="size">The memory of the ring and the index together; may be 0.</param>
+    public WrittenRecords(ByteCount size)
+    {
+        long ringBytes = (long)(size.Bytes * StoreScale.RecordCacheFill);
+        _chunkBytes = (int)Math.Min(ChunkBytesMax, ringBytes / ChunksMin);
+        _ring = new (byte[]?, int)[_chunkBytes == 0 ? 0 : ringBytes / _chunkBytes];
+        _countMax = (size.Bytes - ringBytes) / IndexBytes;
+    }
 
     /// <summary>Looks records up.</summary>
     /// <param name="keys">The keys.</param>
-    /// <param name="values">Receives the values in the same order, with null for a record that is not here.</param>
+    /// <param name="values">Receives copies of the values in the same order, with null for a record that is not here.</param>
     public void Find(ReadOnlySpan<string> keys, Span<byte[]?> values)
     {
         using Lock.Scope held = _gate.EnterScope();
         for (int i = 0; i < keys.Length; i++)
-        {
-            _byKey.TryGetValue(keys[i], out LinkedListNode<(string Key, byte[] Value)>? found);
-            values[i] = found?.Value.Value.AsSpan().ToArray();
-        }
+            values[i] = _count > 0 && PositionOf(keys[i], HashOf(keys[i])) is { } position ? ValueAt(position).ToArray() : null;
     }
 
     /// <summary>Takes the changes of a checkpoint.</summary>
     public void Apply(RecordChanges changes)
     {
-        if (_bytesMax == 0)
-            return;
-        for (int i = 0; i < changes.Keys.Count; i++)
+        for (int i = 0; i < changes.Keys.Count && _countMax > 0; i++)
         {
             // Lookups go on between two records.
             using Lock.Scope held = _gate.EnterScope();
-            if (changes.Values[i] is { } value)
-                Put(changes.Keys[i], value);
-            else
-                Remove(changes.Keys[i]);
-            while (_bytes > _bytesMax)
-                Remove(_byAge.First!.Value.Key);
+            Put(changes.Keys[i], changes.Values[i]);
         }
     }
 
@@ -64,35 +75,89 @@ internal sealed class WrittenRecords(ByteCount size)
     public void Clear()
     {
         using Lock.Scope held = _gate.EnterScope();
-        _byKey.Clear();
-        _byAge.Clear();
-        _bytes = 0;
+        Array.Clear(_index);
+        Array.Clear(_ring);
+        (_oldest, _newest, _count) = (0, 0, 0);
     }
 
-    private static long BytesOf(string key, byte[] value) => key.Length + value.Length + RecordLimits.OverheadBytes;
-
-    private void Put(string key, ReadOnlySpan<byte> value)
+    private static ulong HashOf(string key)
     {
-        if (_byKey.TryGetValue(key, out LinkedListNode<(string Key, byte[] Value)>? known) && known.Value.Value.Length == value.Length)
+        ulong hash = StableHash.Empty;
+        ReadOnlySpan<long> words = MemoryMarshal.Cast<char, long>(key);
+        foreach (long word in words)
+            hash = StableHash.Mix(hash, word);
+        foreach (char last in key.AsSpan(words.Length * (sizeof(long) / sizeof(char))))
+            hash = StableHash.Mix(hash, (long)last);
+        return hash;
+    }
+
+    private Dictionary<ulong, long> TableOf(ulong hash) => _index[hash % Tables] ??= [];
+
+    private ref (byte[]? Bytes, int Used) Chunk(long number) => ref _ring[number % _ring.Length];
+
+    private Span<byte> From(long position) => Chunk(position / _chunkBytes).Bytes.AsSpan((int)(position % _chunkBytes));
+
+    private Head HeadAt(long position) => MemoryMarshal.Read<Head>(From(position));
+
+    private Span<byte> KeyAt(long position) => From(position).Slice(HeadBytes, HeadAt(position).KeyBytes);
+
+    private Span<byte> ValueAt(long position) => From(position).Slice(HeadBytes + HeadAt(position).KeyBytes, HeadAt(position).ValueBytes);
+
+    private long? PositionOf(string key, ulong hash) =>
+        TableOf(hash).TryGetValue(hash, out long position) && KeyAt(position).SequenceEqual(MemoryMarshal.AsBytes(key.AsSpan()))
+            ? position : null;
+
+    /// <summary>A value of the same size overwrites the old one, unless the ring is about to reuse that place. So records that all fit
+    /// push none out, and those that are written often stay.</summary>
+    private void Put(string key, byte[]? value)
+    {
+        var head = new Head(HashOf(key), key.Length * sizeof(char), value?.Length ?? 0);
+        if (value is not null && PositionOf(key, head.Hash) is { } known && ValueAt(known).Length == value.Length && !IsAboutToGo(known))
+            value.CopyTo(ValueAt(known));
+        else if (value is not null && head.Bytes <= _chunkBytes)
+            Append(head, key, value);
+        else
+            TableOf(head.Hash).Remove(head.Hash);
+    }
+
+    private bool IsAboutToGo(long position) => _oldest > 0 && (position / _chunkBytes) - _oldest < (_newest - _oldest) / 4;
+
+    private void Append(Head head, string key, byte[] value)
+    {
+        while (Chunk(_newest).Used + head.Bytes > _chunkBytes || _count >= _countMax)
         {
-            value.CopyTo(known.Value.Value);
-            _byAge.Remove(known);
-            _byAge.AddLast(known);
-            return;
+            bool needsChunk = Chunk(_newest).Used + head.Bytes > _chunkBytes || _oldest == _newest;
+            if (needsChunk && _newest - _oldest + 1 < _ring.Length)
+                _newest++;
+            else
+                DropOldest();
         }
-        if (known is not null)
-            Remove(key);
-        byte[] copy = _spare?.Length == value.Length ? _spare : new byte[value.Length];
-        value.CopyTo(copy);
-        (_byKey[key], _spare) = (_byAge.AddLast((key, copy)), null);
-        _bytes += BytesOf(key, copy);
+        ref (byte[]? Bytes, int Used) chunk = ref Chunk(_newest);
+        chunk.Bytes ??= new byte[_chunkBytes];
+        long position = (_newest * _chunkBytes) + chunk.Used;
+        MemoryMarshal.Write(From(position), head);
+        MemoryMarshal.AsBytes(key.AsSpan()).CopyTo(KeyAt(position));
+        value.CopyTo(ValueAt(position));
+        (TableOf(head.Hash)[head.Hash], chunk.Used, _count) = (position, chunk.Used + head.Bytes, _count + 1);
     }
 
-    private void Remove(string key)
+    private void DropOldest()
     {
-        if (!_byKey.Remove(key, out LinkedListNode<(string Key, byte[] Value)>? known))
-            return;
-        _byAge.Remove(known);
-        _bytes -= BytesOf(key, _spare = known.Value.Value);
+        long first = _oldest * _chunkBytes;
+        for (long position = first; position < first + Chunk(_oldest).Used; _count--)
+        {
+            Head head = HeadAt(position);
+            if (TableOf(head.Hash).GetValueOrDefault(head.Hash, -1) == position)
+                TableOf(head.Hash).Remove(head.Hash);
+            position += head.Bytes;
+        }
+        Chunk(_oldest++).Used = 0;
+    }
+
+    /// <summary>What comes before the key and the value of a record.</summary>
+    [StructLayout(LayoutKind.Sequential)]
+    private readonly record struct Head(ulong Hash, int KeyBytes, int ValueBytes)
+    {
+        public int Bytes => HeadBytes + KeyBytes + ValueBytes;
     }
 }
