@@ -10,6 +10,9 @@ internal sealed record ThreadUse(string Container, string Name, double Share)
 {
     private const int KindsShown = 6;
 
+    /// <summary>Whether it flushes or merges for RocksDB.</summary>
+    public bool Merges => Name.StartsWith("rocksdb:", StringComparison.Ordinal);
+
     /// <summary>A sentence that names the busiest thread of each kind. Threads of one kind differ only in a number.</summary>
     /// <param name="threads">At least one thread, the busiest first.</param>
     public static string Summary(IEnumerable<ThreadUse> threads) => "The busiest threads used these shares of one slowed core: "

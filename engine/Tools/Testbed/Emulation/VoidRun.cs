@@ -76,7 +76,9 @@ internal sealed record VoidRun(bool IsOverloaded, Bottleneck Budget)
                 return null;
             if (MachineShare > MachineShareMax)
                 return $"This machine was the limit, not the design: its cores were {NumberFormat.Percent(MachineShare)} busy.";
-            return DiskShare > DiskShareMax ? "The disk of this machine was slower than the emulated ones." : null;
+            // A store that cannot merge fast enough holds up its writes, which then look like those of a slow disk.
+            bool waitsForMerges = Thread is { Merges: true, Share: >= LoadShares.Saturated };
+            return DiskShare > DiskShareMax && !waitsForMerges ? "The disk of this machine was slower than the emulated ones." : null;
         }
     }
 
