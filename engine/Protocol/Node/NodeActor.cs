@@ -26,11 +26,12 @@ internal sealed class NodeActor : UntypedActor
         _settings = settings;
         _ports = ports;
         _link = link;
+        link.Agreement = peers?.Agreement;
         if (settings.IsOrigin)
         {
             link.Origin = Context.ActorOf(Actors.Of(() => new OriginActor(settings, ports, link)), "origin");
             IActorRef batching = Context.ActorOf(
-                Actors.Of(() => new BatchingActor(settings, ports, link.Origin) { Agreement = peers?.Agreement, Progress = link.Progress }),
+                Actors.Of(() => new BatchingActor(settings, ports, link.Origin) { Agreement = link.Agreement, Progress = link.Progress }),
                 "batching");
             link.Batching = batching;
             var room = new AdmissionRoom(settings.Self, settings.Origin, ports.Memory);

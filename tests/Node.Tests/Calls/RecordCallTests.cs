@@ -1,3 +1,4 @@
+using System.Runtime.InteropServices;
 using System.Text;
 using Aurigraph.Applications;
 using Aurigraph.Applications.Mixes;
@@ -7,6 +8,7 @@ using Aurigraph.Node.Calls;
 using Aurigraph.Node.Ledger;
 using Aurigraph.Node.Records;
 using Aurigraph.Node.Transactions;
+using Aurigraph.Units;
 using TransferOutcome = Aurigraph.Node.Ledger.TransferOutcome;
 
 namespace Aurigraph.Node.Tests.Calls;
@@ -159,6 +161,23 @@ public sealed class RecordCallTests
         Assert.Equal(3, Call.KeysIn(Encoded(["ключ", "a/b"], ["c"])));
         Assert.Equal(3 * (ValueBytesMax + RecordKeys.BytesMax), named.BytesOf(kind: 0, keys: 3, committed: 49));
         Assert.Equal(3 * (100 + RecordKeys.BytesMax), named.BytesOf(kind: 0, keys: 3, committed: 50));
+    }
+
+    [Theory]
+    [InlineData(100, 0, true)]
+    [InlineData(100, 1, true)]
+    [InlineData(101, 0, false)]
+    [InlineData(101, 1, false)]
+    public void A_node_takes_the_calls_of_a_mix_only_with_the_size_of_their_kind(long size, long deletes, bool isTaken)
+    {
+        var records = new RecordUse(0, 0, 1, RecordStandIns.KeyBytes, 100) { Deletes = deletes };
+        var standIns = new RecordStandIns(new TransactionMix([new TransactionKind("any", 1, new ByteCount(200)) { Records = records }]));
+        long[] data = [0, 0, 0, size + (deletes << 32), 0];
+        string[] keys = ["a", "b"];
+
+        var call = new Transaction { WriteKeys = keys, Data = MemoryMarshal.AsBytes(data.AsSpan()) };
+
+        Assert.Equal(isTaken, !standIns.Exceeds(call));
     }
 
     private static bool Caught(Action action)

@@ -51,6 +51,25 @@ public sealed class RecordStoreTests : IDisposable
     }
 
     [Fact]
+    public void An_amended_checkpoint_survives_a_change_of_layout_and_leaves_no_rows_for_a_later_file()
+    {
+        AccountSettings plain = Accounts with { HasNonces = false };
+        StateStoreSettings whole = _state.Settings = _state.Settings with { WholeAccounts = plain };
+        Whole(1, new AccountBook(plain));
+        Amend(2, new AccountAmendment([0, 1], [400, 1_600]));
+        _state.Close();
+        _state.Settings = whole with { WholeAccounts = null };
+        Assert.Equal(400, Opened(plain).Balance(0));
+
+        _state.Close();
+        _state.Settings = whole;
+        Whole(3, new AccountBook(plain));
+        Amend(4, new AccountAmendment([2, 3], [999, 1_001]));
+        _state.Close();
+        Assert.Equal(1_000, Opened(plain).Balance(0));
+    }
+
+    [Fact]
     public void A_lookup_stops_at_its_room_and_the_other_records_can_be_read_later()
     {
         Whole(1, Opened(), "a", "b", "c", "d");
@@ -104,9 +123,9 @@ public sealed class RecordStoreTests : IDisposable
 
     private byte[] Value() => [.. Enumerable.Range(0, ValueBytes).Select(_ => (byte)_draws.NextInt64(256))];
 
-    private AccountBook Opened()
+    private AccountBook Opened(AccountSettings? accounts = null)
     {
-        var book = new AccountBook(Accounts);
+        var book = new AccountBook(accounts ?? Accounts);
         _state.Store.ReadAccounts(book);
         return book;
     }

@@ -16,6 +16,10 @@ public sealed class VoidRunTests
         Assert.Contains(reason, (Run(isOverloaded, budget, machine) with { DiskShare = disk, UnsentShare = unsent }).Warning?.Text,
             StringComparison.Ordinal);
 
+    [Fact]
+    public void Writes_that_wait_for_a_busy_merge_are_not_blamed_on_the_disk() => Assert.Null(
+        (Run(true, 0.4, 0.3) with { DiskShare = 0.9, Thread = new ThreadUse("validator-container-1", "rocksdb:low", 1) }).Warning);
+
     [Theory]
     [InlineData(true, 1.01, 0.85)]
     [InlineData(true, 0.3, 0.4)]

@@ -113,7 +113,7 @@ public sealed class RecordStandIns(TransactionMix mix, Action<Duration>? spend =
 
     /// <summary>Whether a call asks for larger values than its kind has. Its batch could then exceed its room.</summary>
     internal bool Exceeds(in Transaction call) => call.WriteKeys.Length > 0 && call.Data.Length >= DataBytes
-        && call.Number(SizeAt) > mix.Kinds[call.Kind].Records.ValueBytes;
+        && WritesOf(call).Size > mix.Kinds[call.Kind].Records.ValueBytes;
 
     /// <summary>Draws the keys of a transaction. A mean number of records is rounded.</summary>
     internal static void NameRecords(RecordUse records, TransactionDraft draft)

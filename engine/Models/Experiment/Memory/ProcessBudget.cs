@@ -206,8 +206,9 @@ public sealed record ProcessBudget
         long stated = containers.GroupBy(c => c.Id).Sum(g => g.First().Processes == 1 ? g.First().Memory.Bytes : g.Sum(MemoryPerNode));
         long limit = Math.Min(stated, systemLimit?.Bytes ?? long.MaxValue);
         int stores = experiment.Storage.Engine == StateEngine.Memory ? 0 : nodes.Count;
+        long scaled = stores == 0 ? 0 : ScaledStoreBytes(experiment, containers);
         long outside = RuntimeBytes + (nodes.Count * (NodeBytes + (PeerBytes * experiment.Deployment.AllNodes.Count())))
-            + (stores == 0 ? 0 : MergeBytes + (stores * StoreBytes) + ScaledStoreBytes(experiment, containers));
+            + (stores == 0 ? 0 : MergeBytes + (stores * StoreBytes)) + scaled;
         long heapLeast = HeapBytes + containers.Sum(
             c => NodeHeapBytes + BalanceBytes(experiment, c) + InFlightBytes(experiment, c) + ReplayBytes(experiment, c));
         long cache = stores == 0 ? 0 : containers.Sum(c => CachePerNode(experiment, c));
@@ -239,7 +240,7 @@ public sealed record ProcessBudget
         return new ProcessBudget
         {
             Limit = new ByteCount(limit),
-            Least = new ByteCount(outside + heapLeast + storeLeast),
+            Least = new ByteCount(outside - scaled + heapLeast + storeLeast),
             Usual = new ByteCount(outside + heapLeast + store),
             Heap = new ByteCount(heap + (long)(storeShare * containers.Sum(c => RecordCacheBytes(experiment, c)))),
             HeapForLoad = new ByteCount(heap - HeapBytes - outcomeBytes - containers.Sum(c => NodeHeapBytes + BalanceBytes(experiment, c))),

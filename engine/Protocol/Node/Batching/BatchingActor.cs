@@ -5,6 +5,7 @@ using Aurigraph.Node.Dissemination;
 using Aurigraph.Node.Events;
 using Aurigraph.Node.Ledger;
 using Aurigraph.Node.Ports;
+using Aurigraph.Node.Wire;
 using Aurigraph.Units;
 
 namespace Aurigraph.Node.Batching;
@@ -45,6 +46,10 @@ internal sealed class BatchingActor(NodeSettings settings, NodePorts ports, IAct
 
     /// <summary>How far the node's ledger has come; null if that is not known.</summary>
     public LedgerProgress? Progress { get; init; }
+
+    /// <summary>A node of an older release holds all records that a batch could name, whatever their kinds.</summary>
+    private int TransactionsMax => _records is not null && Agreement?.Uses(PeerVersions.WithSignatureGroups) == false
+        ? Math.Min(_settings.BatchTransactions, settings.Records.BatchCallsMax) : _settings.BatchTransactions;
 
     private bool ClosesByAge => _settings.BatchesUnderWay == 0;
 
@@ -102,19 +107,19 @@ internal sealed class BatchingActor(NodeSettings settings, NodePorts ports, IAct
             rest = Fill(rest);
             if (opens)
                 StartAgeing(_groups[0]);
-            bool hasRoom = _count < _settings.BatchTransactions && _bytes + _settings.MeanBytes <= _settings.BatchBytes.Bytes;
+            bool hasRoom = _count < TransactionsMax && _bytes + _settings.MeanBytes <= _settings.BatchBytes.Bytes;
             if (rest is not null || !hasRoom)
                 Close(Full);
         }
     }
 
-    private BatchCloseReason Full => _count == _settings.BatchTransactions ? BatchCloseReason.Transactions : BatchCloseReason.Bytes;
+    private BatchCloseReason Full => _count == TransactionsMax ? BatchCloseReason.Transactions : BatchCloseReason.Bytes;
 
     /// <summary>Adds as many transactions to the open batch as fit, and returns the others. An empty batch takes at least one.</summary>
     private TransactionGroup? Fill(TransactionGroup group)
     {
         int byBytes = group.CountWithin(_settings.BatchBytes.Bytes - _bytes, _settings.TransactionBytes);
-        int room = Math.Min(_settings.BatchTransactions - _count, Math.Max(byBytes, _count == 0 ? 1 : 0));
+        int room = Math.Min(TransactionsMax - _count, Math.Max(byBytes, _count == 0 ? 1 : 0));
         room = _records?.Take(group, Math.Min(room, group.Count), Progress?.Applied ?? LogIndex.Zero) ?? room;
         if (room == 0)
             return group;

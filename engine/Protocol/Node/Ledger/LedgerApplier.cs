@@ -1,5 +1,6 @@
 using Akka.Actor;
 using Aurigraph.Applications.Records;
+using Aurigraph.Node.Agreement;
 using Aurigraph.Node.Calls;
 using Aurigraph.Node.Events;
 using Aurigraph.Node.Operations;
@@ -16,9 +17,9 @@ namespace Aurigraph.Node.Ledger;
 /// <see cref="LedgerCheckpoints"/> writes it. Stops applying while the write buffers are full.</summary>
 /// <remarks>Runs on the actor that owns it, which receives the completions of disk and CPU. Reports wait in a queue, so a call never
 /// re-enters the owner.</remarks>
-internal sealed partial class LedgerApplier(NodeSettings settings, NodePorts ports, IActorRef owner)
+internal sealed partial class LedgerApplier(NodeSettings settings, NodePorts ports, IActorRef owner, NetworkAgreement? agreement)
 {
-    private readonly LedgerCheckpoints _checkpoints = new(settings, ports, owner);
+    private readonly LedgerCheckpoints _checkpoints = new(settings, ports, owner, agreement);
     private readonly Queue<LedgerReport> _reports = new();
 
     // Reads wait for their index; captures and queries wait until the balances match the book.

@@ -76,9 +76,10 @@ internal sealed class IncomingSnapshot(AccountSettings? accounts, IAccountStagin
         _content = [];
     }
 
-    /// <summary>The same, and frees the disk space of the records that have arrived.</summary>
+    /// <summary>The same, and frees the disk space of the parts that have arrived.</summary>
     public void Abandon()
     {
+        staging?.Stage(0, default);
         records?.Stage(0, default);
         Clear();
     }

@@ -41,10 +41,13 @@ internal sealed class SnapshotRoom(NodeId self, NodePorts ports)
         (long accounts, long records) = (Math.Max(0, recordsAt - received), chunk.Total - Math.Max(recordsAt, received));
         if (free == long.MaxValue || ports.State.RoomFor(accounts, records) <= free)
             return true;
-        long lacking = ports.State.RoomFor(accounts, (long)(records * StoredShare(chunk, recordsAt))) - free;
+        double share = StoredShare(chunk, recordsAt);
+        long lacking = ports.State.RoomFor(accounts, (long)(records * share)) - free;
         if (lacking <= 0)
             return true;
-        _roomPerByte = (double)(_freeAtStart + lacking) / chunk.Total;
+        // Other writers may have filled the disk meanwhile, which is not this snapshot's need.
+        long whole = ports.State.RoomFor(recordsAt, (long)((chunk.Total - recordsAt) * share));
+        _roomPerByte = (double)Math.Min(whole, _freeAtStart + lacking) / chunk.Total;
         Report(chunk, lacking);
         return false;
     }

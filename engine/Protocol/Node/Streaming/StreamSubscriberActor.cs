@@ -43,7 +43,7 @@ internal sealed class StreamSubscriberActor : UntypedActor
         (_settings, _ports, _link) = (settings, ports, link);
         _applied = ports.State.Recover()?.Applied ?? LogIndex.Zero;
         _subscription = new Subscription(settings, ports.Clock, link, _applied);
-        _ledger = new LedgerApplier(settings, ports, Self) { Progress = link.Progress };
+        _ledger = new LedgerApplier(settings, ports, Self, link.Agreement) { Progress = link.Progress };
         _relay = settings.Children.Count > 0 ? new StreamRelay(settings, ports, link, _applied) : null;
         _snapshot = new SnapshotReceiver(
             new IncomingSnapshot(settings.Accounts, settings.KeepsAccounts ? ports.State.Staging : new NoAccounts(), ports.State.Records),

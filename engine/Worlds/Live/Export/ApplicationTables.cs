@@ -2,6 +2,7 @@ using Aurigraph.Applications;
 using Aurigraph.Applications.Records;
 using Aurigraph.Live.Services;
 using Aurigraph.Node.Ledger;
+using Aurigraph.Node.Records;
 using Npgsql;
 
 namespace Aurigraph.Live.Export;
@@ -23,10 +24,13 @@ internal sealed class ApplicationTables(NpgsqlConnection connection, Service ser
                 + "name an empty database"));
     }
 
-    /// <summary>Reads the records with these keys. A key without a row is left out.</summary>
+    /// <summary>Reads the records with these keys. A key without a row is left out. Records beyond the room of a batch get
+    /// <see cref="LookupRoom.Unread"/> as their value.</summary>
     public async Task<Dictionary<string, byte[]>> ReadRecordsAsync(string[] keys, CancellationToken stop) => keys.Length == 0 ? [] : new(
-        await connection.ReadAsync("SELECT key, value FROM aurigraph_records WHERE key = ANY ($1)", [keys],
-            row => KeyValuePair.Create(row.GetString(0), (byte[])row[1]), stop), StringComparer.Ordinal);
+        await connection.ReadAsync(
+            "SELECT key, CASE WHEN sum(octet_length(value)) OVER (ORDER BY key) <= $2 THEN value END "
+                + "FROM aurigraph_records WHERE key = ANY ($1)", [keys, (long)RecordLimits.BatchBytesMax],
+            row => KeyValuePair.Create(row.GetString(0), row[1] as byte[] ?? LookupRoom.Unread), stop), StringComparer.Ordinal);
 
     /// <summary>Writes the calls of a round, and the records that they have changed.</summary>
     public async Task WriteAsync(ExportRound round, CancellationToken stop)

@@ -130,7 +130,11 @@ internal sealed class LedgerExport
             {
                 Dictionary<long, ExportedAccount> accounts = await database.ReadAccountsAsync(replay.AccountsOf(round), stop);
                 if (database.Application is { } tables)
-                    records.Begin(await tables.ReadRecordsAsync(replay.KeysOf(round), stop));
+                {
+                    // An application cannot await, so a late read blocks this task.
+                    records.Begin(await tables.ReadRecordsAsync(replay.KeysOf(round), stop),
+                        key => tables.ReadRecordsAsync([key], stop).GetAwaiter().GetResult().GetValueOrDefault(key));
+                }
                 round = replay.Apply(round, accounts, records);
                 if (!await database.WriteAsync(round, accounts, stop))
                     return;

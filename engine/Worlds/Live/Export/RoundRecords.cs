@@ -7,6 +7,7 @@ namespace Aurigraph.Live.Export;
 internal sealed class RoundRecords : IRecordAccess
 {
     private Dictionary<string, byte[]> _found = [];
+    private Func<string, byte[]?> _read = _ => null;
 
     /// <summary>The records that the round has changed, with null for a deletion.</summary>
     public Dictionary<string, byte[]?> Changed { get; } = new(StringComparer.Ordinal);
@@ -15,9 +16,11 @@ internal sealed class RoundRecords : IRecordAccess
     public ulong HashChange { get; private set; }
 
     /// <summary>Begins a round with the records that were found in the database.</summary>
-    public void Begin(Dictionary<string, byte[]> found)
+    /// <param name="found">The records; some may be <see cref="LookupRoom.Unread"/>.</param>
+    /// <param name="read">Reads one of those.</param>
+    public void Begin(Dictionary<string, byte[]> found, Func<string, byte[]?> read)
     {
-        (_found, HashChange) = (found, 0);
+        (_found, _read, HashChange) = (found, read, 0);
         Changed.Clear();
     }
 
@@ -25,9 +28,13 @@ internal sealed class RoundRecords : IRecordAccess
     public byte[]? Get(string key) => Changed.TryGetValue(key, out byte[]? changed) ? changed : _found.GetValueOrDefault(key);
 
     /// <inheritdoc/>
+    public byte[]? ReadNow(string key) => _read(key);
+
+    /// <inheritdoc/>
     public void Put(string key, byte[]? value)
     {
-        HashChange += RecordTotals.Of(key, value).Hash - RecordTotals.Of(key, Get(key)).Hash;
+        byte[]? old = Get(key);
+        HashChange += RecordTotals.Of(key, value).Hash - RecordTotals.Of(key, old == LookupRoom.Unread ? ReadNow(key) : old).Hash;
         Changed[key] = value;
     }
 }

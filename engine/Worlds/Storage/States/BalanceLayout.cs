@@ -83,11 +83,10 @@ internal static class BalanceLayout
             });
             pages.Complete();
             database.Remove(WholeMark.Key);
-            if (mark.IsAmended)
-                AmendedWords.Clear(database);
             database.Commit(isSynced: true);
         }
         WholeCheckpointStore.DeleteFiles(folder, except: null);
+        AmendedWords.DropOthers(database, current: null);
     }
 
     /// <summary>Removes all pages, once a whole checkpoint has taken their place.</summary>

@@ -80,7 +80,7 @@ internal sealed class AccountFile : IImageAccounts
         if (BinaryPrimitives.ReadUInt32LittleEndian(stored[length..]) != ChecksumOf(_mark, block, stored[..length]))
             throw new CorruptStoreException(_path, at, "the state store is damaged: a block of accounts does not match its checksum");
         if (_mark.IsAmended)
-            AmendedWords.Apply(_database, _path, block * _blockBytes / sizeof(long), _block.AsMemory(0, length));
+            AmendedWords.Apply(_database, _mark, _path, block * _blockBytes / sizeof(long), _block.AsMemory(0, length));
         return stored[..length];
     }
 }

@@ -47,6 +47,7 @@ internal sealed class WholeCheckpointStore : IWholeCheckpoints, IDisposable
             (_current, _lastNumber, _hasFile) = (mark, mark.Number, true);
         }
         DeleteFiles(_folder, except: _current);
+        AmendedWords.DropOthers(_database, _current);
         var commit = new GroupCommit(_folder, () => { }, failed, _counters, _settings.Disk);
         _stager = _folder.Machine.NewWriter(StoreThread.SnapshotWriter, commit);
     }
@@ -92,7 +93,7 @@ internal sealed class WholeCheckpointStore : IWholeCheckpoints, IDisposable
         _writer.Enqueue(new QueuedWrite(() =>
         {
             _records?.StageChanges();
-            AmendedWords.Put(_database, accounts);
+            AmendedWords.Put(_database, _current!.Value, accounts);
             if (accounts.Places.Count > 0)
             {
                 _current = _current!.Value with { IsAmended = true };
@@ -172,9 +173,9 @@ internal sealed class WholeCheckpointStore : IWholeCheckpoints, IDisposable
 
     private void SwitchTo(WholeMark mark, LedgerState state)
     {
-        if (_current is { IsAmended: true })
-            AmendedWords.Clear(_database);
         Commit(mark, state);
+        if (_current is { IsAmended: true })
+            AmendedWords.DropOthers(_database, mark);
         if (_current is { } old)
             _store.Delete(old.PathIn(_folder));
         (_current, _hasFile) = (mark, true);
