@@ -102,8 +102,9 @@ internal sealed class NodeCluster : ICluster
     /// <inheritdoc/>
     public async Task<double> LoadAsync(int leader) => (double)(await DriveAsync(leader).ConfigureAwait(false))["finalityMs"]!["p50"]!;
 
-    /// <summary>Does nothing, because each node sets up its records before it is ready.</summary>
-    public Task FillAsync(int leader) => Task.CompletedTask;
+    /// <summary>Runs a stage that is not measured. Each node has its records when it is ready, but only puts bring them into its cache, as
+    /// they do for etcd.</summary>
+    public Task FillAsync(int leader) => DriveAsync(leader);
 
     /// <inheritdoc/>
     public async Task<(double PerSecond, long All)> SaturateAsync(int leader)

@@ -16,7 +16,7 @@ public sealed record ProcessBudget
 
     // What an open store allocates beside its cache and write buffers, and the least that it works with.
     private const long StoreBytes = 2_000_000;
-    private const long MergeBytes = 8_000_000;
+    internal const long MergeBytes = 8_000_000;
     private const long CacheBytesMin = 1_000_000;
     private const long WriteBufferBytesMin = 256_000;
 

@@ -83,6 +83,13 @@ public sealed class ProcessFootprint
     /// <summary>The limits of the process.</summary>
     public ProcessBudget Budget { get; }
 
+    /// <summary>What a checkpoint of records adds to a write buffer beside them. Beside accounts, the fitted costs include it.</summary>
+    private double RecentBytes => _store.Records is null ? 0 : _store.RecentBytes;
+
+    /// <summary>Records that exist at the start have passed through all write buffers, and have been merged. The allocator keeps that
+    /// memory.</summary>
+    private double SetUpBytes => Math.Min(_store.Records?.Load.StoredBytes ?? 0, _buffersBytes + ProcessBudget.MergeBytes);
+
     /// <summary>Returns a footprint for another process of the same kind, at the same point of its life.</summary>
     public ProcessFootprint Copy() => (ProcessFootprint)MemberwiseClone();
 
@@ -156,10 +163,11 @@ public sealed class ProcessFootprint
         double checkpoint = _store.ChangedBytes(transactions);
         if (_experiment.LooksUpState())
             checkpoint *= 1 + (StoreModel.BufferEntryBytes / (_store.Records?.Load.WrittenRowBytes ?? _experiment.Storage.AccountSize));
-        double most = _bufferedBytes + (checkpoint * load.Transactions / transactions);
+        double most = _bufferedBytes + ((checkpoint + RecentBytes) * load.Transactions / transactions);
         _bufferedBytes = most % _flushBytes;
-        _flushedBytes += most - _bufferedBytes;
-        return (checkpoint, load.FlushesWait ? _buffersBytes : Math.Min(most, _flushBytes));
+        _flushedBytes += (most - _bufferedBytes) * checkpoint / Math.Max(1, checkpoint + RecentBytes);
+        double held = load.FlushesWait ? _buffersBytes : Math.Min(most, _flushBytes);
+        return (checkpoint, Math.Max(held, SetUpBytes));
     }
 
     /// <summary>Takes in the bodies of a period. A heap keeps the size that they once needed.</summary>

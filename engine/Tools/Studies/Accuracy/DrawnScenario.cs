@@ -14,7 +14,7 @@ internal sealed class DrawnScenario(DrawnDesign design, LedgerMachine machine)
     /// for seconds at a time, with compactions.</summary>
     private (int Warmup, int Window) Seconds => design switch
     {
-        { Records: not null } => (20, 50), // A round of merges can take 20 s.
+        { Records: not null } => (20, 120), // A round of merges can take 40 s, and the window needs several.
         { HasSlowDevice: true } => (10, 12),
         { IsOverloaded: true } => (design.Protocol.Polls() ? 18 : 14, 18),
         { Use: not null } => (16, 10),

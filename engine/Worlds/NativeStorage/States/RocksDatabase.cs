@@ -141,7 +141,7 @@ internal sealed class RocksDatabase : IKeyValueDatabase
     /// <inheritdoc/>
     StoreMemory? IKeyValueDatabase.Memory() => Memory();
 
-    /// <summary>Compacts all files, and returns when that is done.</summary>
+    /// <inheritdoc/>
     public void Merge() => RocksLibrary.Compact(_database, 0, 0, 0, 0);
 
     /// <inheritdoc/>

@@ -16,6 +16,7 @@ internal sealed class GenesisWriter : IStateWriter
     private readonly RowWriter _rows;
     private readonly int _bytesPerCommit;
     private long _stagedBytes;
+    private bool _hasFilledCommit;
 
     private GenesisWriter(StoreAccess store, int rowSize)
     {
@@ -33,15 +34,19 @@ internal sealed class GenesisWriter : IStateWriter
         int rowSize = settings.AccountsOnDisk is null ? AccountRow.MinSize : Math.Max(AccountRow.MinSize, settings.RowSize);
         BalanceLayout.DropRows(database, RecordKey.First, RecordKey.End);
         BalanceLayout.Rows(database, store.Folder, accounts, rowSize, settings.AccountsOnDisk is null ? 0 : settings.RowsAtStart);
+        var writer = new GenesisWriter(store, rowSize);
         try
         {
-            application.Genesis!.WriteTo(new GenesisWriter(store, rowSize));
+            application.Genesis!.WriteTo(writer);
         }
         catch (ApplicationSetUpException failure)
         {
             throw new StorageException(store.Folder, failure.Message, "Correct the method, or change `workload.records.existing`", failure);
         }
         database.Commit(isSynced: false);
+        // Otherwise the first load would pay for merging the whole set-up.
+        if (writer._hasFilledCommit)
+            database.Merge();
         new BalanceMark(0, accounts, HashOfRows(database, accounts)).Put(database);
         DatabaseStateStore.Stage(database, LedgerState.Empty with { Records = RecordCursor.TotalsIn(database) }, []);
         database.Commit(isSynced: true);
@@ -57,7 +62,7 @@ internal sealed class GenesisWriter : IStateWriter
         _stagedBytes += key.Length + value.Length;
         if (_stagedBytes < _bytesPerCommit)
             return;
-        _stagedBytes = 0;
+        (_stagedBytes, _hasFilledCommit) = (0, true);
         _database.Commit(isSynced: false);
     }
 

@@ -39,6 +39,12 @@ public interface IKeyValueDatabase : IKeyValueReader
     /// before that may leave some of them.</summary>
     void Load(InitialRows rows);
 
+    /// <summary>Merges all that was written into the last level, and returns when that is done. A database without levels does
+    /// nothing.</summary>
+    void Merge()
+    {
+    }
+
     /// <summary>Stages a value.</summary>
     void Put(ReadOnlySpan<byte> key, ReadOnlySpan<byte> value);
 
