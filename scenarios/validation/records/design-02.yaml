@@ -2,7 +2,7 @@ schema: aurigraph.sim/1
 name: design-02
 seed: 2
 warmup: 20s
-duration: 50s
+duration: 120s
 drain: 0s
 deployment:
   hosts: []
@@ -10,20 +10,21 @@ deployment:
     - { role: validator, count: 3, nodes: 1, cores: 2, memory: 1GB }
     - { role: business, count: 1, nodes: 1, cores: 2, memory: 1GB }
 network: { nic: 25Gbps, default: { latency: 10us }, local: { latency: 10us, bandwidth: 25Gbps } }
-consensus: { electionTimeout: 2s, heartbeat: 200ms, dissemination: parallel }
-batching: { maxDelay: 47ms, maxTransactions: 200 }
-storage: { state: memory, cache: 16MB, writeBuffer: 8MB }
+consensus: { electionTimeout: 2s, heartbeat: 100ms, dissemination: leader }
+batching: { maxDelay: 41ms, maxTransactions: 200 }
+storage: { state: memory, cache: 8MB, writeBuffer: 8MB }
 crypto: { scheme: none }
-costs: { base: costs.yaml, diskBandwidth: 8.04MB/s, diskReadIops: 2208/s }
+costs: { base: costs.yaml, diskBandwidth: 8.34MB/s, diskReadIops: 1427/s }
 runtime: { start: cold }
 workload:
   client: { protocol: driver }
   transactionSize: 128B
-  accounts: { count: 30000 }
-  stages: [ { rate: 3540/s, for: rest } ]
-  records: { existing: 211512 }
+  accounts: { count: 30000, skew: { zipf: 0.99 } }
+  stages: [ { rate: 27680/s, for: rest } ]
+  records: { existing: 42453 }
   mix:
-    - { name: changes, share: 100%, writes: 0, records: { changes: 1, size: 200B } }
+    - { name: reads, share: 95%, writes: 0, records: { reads: 1, size: 200B } }
+    - { name: changes, share: 5%, writes: 0, records: { changes: 1, size: 200B } }
 node: { applyParallelism: 1 }
 live: { emulateHardware: true }
 mempool: { maxTransactions: 1K }

@@ -2,26 +2,26 @@ schema: aurigraph.sim/1
 name: design-03
 seed: 3
 warmup: 20s
-duration: 50s
+duration: 120s
 drain: 0s
 deployment:
   hosts: []
   containers:
-    - { role: validator, count: 1, nodes: 1, cores: 2, memory: 1GB }
+    - { role: validator, count: 3, nodes: 1, cores: 2, memory: 1GB }
     - { role: business, count: 1, nodes: 1, cores: 2, memory: 1GB }
 network: { nic: 25Gbps, default: { latency: 10us }, local: { latency: 10us, bandwidth: 25Gbps } }
-consensus: { electionTimeout: 2s, heartbeat: 50ms, dissemination: leader }
-batching: { maxDelay: 34ms, maxTransactions: 200 }
+consensus: { electionTimeout: 2s, heartbeat: 50ms, dissemination: parallel }
+batching: { maxDelay: 61ms, maxTransactions: 200 }
 storage: { state: memory, cache: 16MB, writeBuffer: 8MB }
 crypto: { scheme: none }
-costs: { base: costs.yaml, diskBandwidth: 11.28MB/s, diskReadIops: 2721/s }
+costs: { base: costs.yaml, diskBandwidth: 6.92MB/s, diskReadIops: 1083/s }
 runtime: { start: cold }
 workload:
   client: { protocol: driver }
-  transactionSize: 128B
+  transactionSize: 250B
   accounts: { count: 30000 }
-  stages: [ { rate: 4767/s, for: rest } ]
-  records: { existing: 16821 }
+  stages: [ { rate: 4000/s, for: rest } ]
+  records: { existing: 10726 }
   mix:
     - { name: reads, share: 10%, writes: 0, records: { reads: 1, size: 1000B } }
     - { name: creates, share: 90%, writes: 0, records: { creates: 1, size: 1000B } }

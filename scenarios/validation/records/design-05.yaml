@@ -2,7 +2,7 @@ schema: aurigraph.sim/1
 name: design-05
 seed: 5
 warmup: 20s
-duration: 50s
+duration: 120s
 drain: 0s
 deployment:
   hosts: []
@@ -10,21 +10,22 @@ deployment:
     - { role: validator, count: 3, nodes: 1, cores: 2, memory: 1GB }
     - { role: business, count: 1, nodes: 1, cores: 2, memory: 1GB }
 network: { nic: 25Gbps, default: { latency: 10us }, local: { latency: 10us, bandwidth: 25Gbps } }
-consensus: { electionTimeout: 2s, heartbeat: 100ms, dissemination: leader }
-batching: { maxDelay: 26ms, maxTransactions: 200 }
-storage: { state: memory, cache: 16MB, writeBuffer: 8MB }
+consensus: { electionTimeout: 2s, heartbeat: 50ms, dissemination: leader }
+batching: { maxDelay: 34ms, maxTransactions: 200 }
+storage: { state: memory, cache: 8MB, writeBuffer: 8MB }
 crypto: { scheme: none }
-costs: { base: costs.yaml, diskBandwidth: 6.75MB/s, diskReadIops: 1674/s }
+costs: { base: costs.yaml, diskBandwidth: 7.81MB/s, diskReadIops: 1596/s }
 runtime: { start: cold }
 workload:
   client: { protocol: driver }
   transactionSize: 250B
-  accounts: { count: 30000, skew: { zipf: 0.99 } }
-  stages: [ { rate: 3751/s, for: rest } ]
-  records: { existing: 51616 }
+  accounts: { count: 30000 }
+  stages: [ { rate: 2012/s, for: rest } ]
+  records: { existing: 67483 }
   mix:
-    - { name: reads, share: 95%, writes: 0, records: { reads: 1, size: 4000B } }
-    - { name: changes, share: 5%, writes: 0, records: { changes: 1, size: 4000B } }
+    - { name: reads, share: 40%, writes: 0, records: { reads: 1, size: 1000B } }
+    - { name: changes, share: 30%, writes: 0, records: { changes: 1, size: 1000B } }
+    - { name: creates, share: 30%, writes: 0, records: { creates: 1, size: 1000B } }
 node: { applyParallelism: 1 }
 live: { emulateHardware: true }
 mempool: { maxTransactions: 1K }

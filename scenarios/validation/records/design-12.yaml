@@ -2,29 +2,30 @@ schema: aurigraph.sim/1
 name: design-12
 seed: 12
 warmup: 20s
-duration: 50s
+duration: 120s
 drain: 0s
 deployment:
   hosts: []
   containers:
-    - { role: validator, count: 3, nodes: 1, cores: 2, memory: 1GB }
+    - { role: validator, count: 1, nodes: 1, cores: 2, memory: 1GB }
     - { role: business, count: 1, nodes: 1, cores: 2, memory: 1GB }
 network: { nic: 25Gbps, default: { latency: 10us }, local: { latency: 10us, bandwidth: 25Gbps } }
-consensus: { electionTimeout: 2s, heartbeat: 100ms, dissemination: leader }
-batching: { maxDelay: 71ms, maxTransactions: 200 }
+consensus: { electionTimeout: 2s, heartbeat: 200ms, dissemination: parallel }
+batching: { maxDelay: 55ms, maxTransactions: 200 }
 storage: { state: memory, cache: 16MB, writeBuffer: 8MB }
 crypto: { scheme: none }
-costs: { base: costs.yaml, diskBandwidth: 7.14MB/s, diskReadIops: 2060/s }
+costs: { base: costs.yaml, diskBandwidth: 13.31MB/s, diskReadIops: 2895/s }
 runtime: { start: cold }
 workload:
   client: { protocol: driver }
-  transactionSize: 128B
+  transactionSize: 250B
   accounts: { count: 30000, skew: { zipf: 0.99 } }
-  stages: [ { rate: 7080/s, for: rest } ]
-  records: { existing: 778721 }
+  stages: [ { rate: 3000/s, for: rest } ]
+  records: { existing: 3570 }
   mix:
-    - { name: reads, share: 10%, writes: 0, records: { reads: 1, size: 200B } }
-    - { name: creates, share: 90%, writes: 0, records: { creates: 1, size: 200B } }
+    - { name: reads, share: 40%, writes: 0, records: { reads: 1, size: 4000B } }
+    - { name: changes, share: 30%, writes: 0, records: { changes: 1, size: 4000B } }
+    - { name: creates, share: 30%, writes: 0, records: { creates: 1, size: 4000B } }
 node: { applyParallelism: 1 }
 live: { emulateHardware: true }
 mempool: { maxTransactions: 1K }

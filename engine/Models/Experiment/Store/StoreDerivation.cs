@@ -10,9 +10,9 @@ internal sealed class StoreDerivation
     /// <summary>The size of the transfers that a ledger with arbitrary nonces remembers, once it has executed that many.</summary>
     private const int RecentTransfersBytes = 8_192 * 32;
 
-    /// <summary>What a block of RocksDB has for an account beside its key and value: a sequence number, three lengths and a share of the
-    /// block's trailer, less the start of the key, which it has in common with the account before it.</summary>
-    private const int AccountOverheadBytes = 5;
+    /// <summary>What a block of RocksDB has for a row beside its key and value: a sequence number, three lengths and a share of the
+    /// block's trailer, less the start of the key, which it has in common with the row before it.</summary>
+    private const int RowOverheadBytes = 5;
 
     /// <summary>What RocksDB charges its cache for a block beside the content: the entry of the cache, and the object that reads the block.
     /// Measured as the growth of the cache's usage with each block.</summary>
@@ -64,9 +64,6 @@ internal sealed class StoreDerivation
 
     private double AccountEntryBytes => LooksUpAccounts ? Storage.AccountSize : BlockBytes;
 
-    private double CachedPerAccountByte => (1 + (AccountOverheadBytes / Storage.AccountSize))
-        * (1 + (CachedBlockOverheadBytes / Math.Max(BlockBytes, Storage.AccountSize)));
-
     /// <summary>The upper levels have at most what was flushed into them.</summary>
     private double UpperShare => _age is not { FlushedBytes: var flushed } ? _tree.UpperShare
         : Math.Min(_tree.UpperShare, flushed / Math.Max(1, AccountBytes + (_records?.StoredBytes ?? 0)));
@@ -87,14 +84,21 @@ internal sealed class StoreDerivation
     private static double Mean(double first, double firstWeight, double second, double secondWeight) =>
         firstWeight + secondWeight > 0 ? ((first * firstWeight) + (second * secondWeight)) / (firstWeight + secondWeight) : first;
 
+    /// <summary>What rows of one size take in the cache, with the overheads of rows and blocks.</summary>
+    private static CachedRows Cached(double bytes, double rowBytes, double lookups)
+    {
+        double perByte = (1 + (RowOverheadBytes / rowBytes)) * (1 + (CachedBlockOverheadBytes / Math.Max(BlockBytes, rowBytes)));
+        return new CachedRows(bytes * perByte, rowBytes * perByte, lookups);
+    }
+
     private ByteCount Share(ByteCount ofProcess) => new(ofProcess.Bytes * _container.Processes / _container.Nodes.Count);
 
     private RowCache DividedCache()
     {
-        double levels = 1 + UpperShare, size = CachedPerAccountByte;
+        double levels = 1 + UpperShare;
         return RowCache.Of(Share(_container.CacheIn(Storage)).Bytes * (1 - _scale.RecordCacheShare), Storage.BloomFilterBits,
-            LooksUpAccounts ? new CachedRows(AccountBytes * levels * size, Storage.AccountSize * size, AccountReads) : default,
-            _records is null ? default : new CachedRows(_records.StoredBytes * levels, _records.RowBytes, _records.Named));
+            LooksUpAccounts ? Cached(AccountBytes * levels, Storage.AccountSize, AccountReads) : default,
+            _records is null ? default : Cached(_records.StoredBytes * levels, _records.RowBytes, _records.Named));
     }
 
     /// <summary>The bytes that flushes and merges write for a byte of checkpoints.</summary>
