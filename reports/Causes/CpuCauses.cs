@@ -96,7 +96,7 @@ internal sealed class CpuCauses(Evidence run, string finding, ResourceUse? use)
             $"{finding} A node applies {NumberFormat.Plural(store.Parallelism, "transaction")} at a time, and each takes "
                 + $"{NumberFormat.Short(store.ApplyNs / 1e3)} µs on average.",
             $"Apply {lanes} transactions at a time{(few.Length > 0 ? ", on more cores" : "")}. "
-                + "Those that share an account still wait for each other.",
+                + $"Those that share {(store.Execution.IsHotRecord ? "a record" : "an account")} still wait for each other.",
             [$"node.applyParallelism={lanes}", .. run.Changes.Cores(few, run.Factor)]);
     }
 
@@ -113,8 +113,8 @@ internal sealed class CpuCauses(Evidence run, string finding, ResourceUse? use)
         if (work.IsHotOn(store.Parallelism))
         {
             return Faster(
-                $"{NumberFormat.Percent(work.HotNs / work.ParallelNs)} of the work changes one account, and cannot run in parallel.",
-                "Spread that work over more accounts, or use faster cores.");
+                $"{NumberFormat.Percent(work.HotNs / work.ParallelNs)} of the work changes one {work.HotNoun}, and cannot run in parallel.",
+                $"Spread that work over more {work.HotNoun}s, or use faster cores.");
         }
         double inBatch = (run.Result.Batches.MeanTransactions ?? 1) * (MixCauses.Heaviest(run, kind => kind.CpuNs)?.Share ?? 1);
         return inBatch >= 2 * store.Parallelism ? null : Faster("More threads would not help, because a batch has few of them.",

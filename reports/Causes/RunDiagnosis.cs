@@ -38,6 +38,7 @@ public static class RunDiagnosis
             _ when !RunJudgement.IsCarried(result) => Overload(run),
             _ when result.Stranded is { } stranded => OfLag(run, stranded.Nodes[0]),
             _ when MissedLimit.Of(run) is { } missed => Slow(run, missed) ?? Standstill(run) ?? Busiest(run),
+            _ when RunJudgement.Exceeded(result, experiment) is { SecondsToStall: not null } => new StorageCauses(run).AboutToStall(),
             _ => Standstill(run),
         };
         return found is null ? null : NextLimits.AddTo(found, run);
@@ -72,6 +73,7 @@ public static class RunDiagnosis
             LossReason.Standstill => Standstill(run),
             LossReason.Resource => resources.Of(busiest) is { } full ? full with { Cause = full.Cause + ExtraLoad(run) } : null,
             LossReason.Fault => new FaultCauses(run).Of(LossCause.LongFault(run.Result, run.Experiment)!),
+            LossReason.StoreStalled => new StorageCauses(run).Stalled(),
             LossReason.Mempool when !LossCause.HasLongQueue(run.Result, run.Experiment) => resources.SerialSection() ?? resources.Mempool(),
             _ => resources.SerialSection(),
         };
@@ -109,7 +111,8 @@ public static class RunDiagnosis
             var faults = new FaultCauses(run);
             return !isLeaderless ? faults.Of(fault) : isElection ? Failover(run, fault) : faults.NoQuorum(fault);
         }
-        if (result.Bottleneck.Utilisation >= LoadShares.Saturated && !RunJudgement.IsCarried(result))
+        // A window fills during any standstill, so it explains none.
+        if (result.Bottleneck is { Utilisation: >= LoadShares.Saturated, Resource: not "window" } && !RunJudgement.IsCarried(result))
             return new ResourceCauses(run).Of(result.Bottleneck);
         // An election keeps nothing busy, but a stop or a checkpoint may have set it off.
         if (span.Reason is { } reason && (!isLeaderless || reason is { Cause: WaitCause.Pause or WaitCause.Quota } or { Work: not null }))

@@ -119,15 +119,19 @@ internal sealed class StorageCauses(Evidence run)
     }
 
     /// <summary>For nodes that could not apply entries, because their state store had no room in its write buffers.</summary>
-    public Diagnosis Stalled()
-    {
-        bool hasRecords = run.Experiment.RecordLimits().HasRecords;
-        string cause = $"The state store wrote and merged changed {(hasRecords ? "records" : "balances")} more slowly than they arrived, "
-            + "so the nodes had to wait.";
-        return run.Experiment.Storage.IsOnDisk && !hasRecords ? BalancesInMemory(cause) with { Kind = CauseKinds.DiskWrites }
-            : MoreMergeThreads(cause)
+    public Diagnosis Stalled() => SlowMerging(
+        $"The state store wrote and merged changed {Rows} more slowly than they arrived, so the nodes had to wait.");
+
+    /// <summary>For a run that ended before its write buffers were full.</summary>
+    public Diagnosis AboutToStall() => SlowMerging(
+        $"The state store merges changed {Rows} more slowly than they arrive. This run ended before its buffers were full.");
+
+    private string Rows => run.Experiment.RecordLimits().HasRecords ? "records" : "balances";
+
+    private Diagnosis SlowMerging(string cause) => run.Experiment.Storage.IsOnDisk && !run.Experiment.RecordLimits().HasRecords
+        ? BalancesInMemory(cause) with { Kind = CauseKinds.DiskWrites }
+        : MoreMergeThreads(cause)
             ?? Evidence.Found(CauseKinds.DiskWrites, cause, "Use faster disks.", FasterDisks([.. run.Deployment.Containers], FasterDisk));
-    }
 
     /// <summary>Null unless merging the offered load needs more CPU time than its threads have.</summary>
     private Diagnosis? MoreMergeThreads(string cause)

@@ -1,3 +1,4 @@
+using Aurigraph.Capacity.Ceilings;
 using Aurigraph.Experiment;
 using Aurigraph.Measurement;
 using Aurigraph.Reports.Text;
@@ -62,6 +63,13 @@ internal static class RunJudgement
     public static bool IsCarried(RunResult result) => !Saturated(result) && result.MemoryShortages.Count == 0 && Kills(result) == 0
         && result.Finality.Unfinished <= (1 - Findings.CarriedShare) * (result.Finality.Count + result.Finality.Unfinished)
         && AnswersQueries(result);
+
+    /// <summary>The ceiling that a simulation has exceeded only because it was short; null if there is none. Real processes have the
+    /// costs of their machine, which the ceilings do not know.</summary>
+    public static ExceededCeiling? Exceeded(RunResult result, ExperimentDefinition experiment) =>
+        result.Mode != "live" && Finding(result) == RunFinding.Committed && IsCarried(result)
+        && Math.Min(result.Throughput.CommittedTps, result.Throughput.OfferedTps) is > 0 and double tps
+            ? ExceededCeiling.At(experiment, tps) : null;
 
     /// <summary>Whether the nodes kept up with the queries, if there are any.</summary>
     public static bool AnswersQueries(RunResult result) => result.Queries?.Reaches(LoadShares.Carried) ?? true;

@@ -29,6 +29,8 @@ internal static class LossCause
             return LossReason.Resource;
         if (fault is not null)
             return LossReason.Fault;
+        if (result.Storage.StallMs is > 0 and double stalled && stalled >= Missing(result) / 2 * WindowMs(result, experiment))
+            return LossReason.StoreStalled;
         // Mempools fill behind a resource that is busy for most of the window.
         double busyMin = HasLongQueue(result, experiment) ? 0.5 : Queueing;
         bool isBusy = b is { Resource: "window", Utilisation: >= 0.5 } || (b.Utilisation >= busyMin && IsMempoolFull(t));
@@ -54,6 +56,8 @@ internal static class LossCause
                 + $"({StandstillCause.OfLongest(result, experiment)})",
             LossReason.Resource => Use(result.Bottleneck),
             LossReason.Fault => $"a fault was in force ({LongFault(result, experiment)!.Text}) and {Remainder(t)}",
+            LossReason.StoreStalled => "a state store could not write and merge fast enough, and stalled for "
+                + $"{NumberFormat.Elapsed(result.Storage.StallMs ?? 0)} of {NumberFormat.Span(WindowMs(result, experiment) / 1e3)}",
             LossReason.Mempool => Remainder(t),
             _ => $"{Remainder(t)}, although no measured resource is near its limit",
         };
@@ -81,15 +85,16 @@ internal static class LossCause
     };
 
     /// <summary>Whether standstills explain at least half of the missing transactions.</summary>
-    public static bool IsStandstill(RunResult result, ExperimentDefinition experiment)
-    {
-        double windowMs = ResultCompletion.ObservedSeconds(result, experiment) * 1e3;
-        return StandstillCause.InWindow(result, experiment).Count > 0 && result.Consensus.StandstillMs >= Missing(result) / 2 * windowMs;
-    }
+    public static bool IsStandstill(RunResult result, ExperimentDefinition experiment) =>
+        StandstillCause.InWindow(result, experiment).Count > 0
+        && result.Consensus.StandstillMs >= Missing(result) / 2 * WindowMs(result, experiment);
 
     /// <summary>The load of a resource: "the disk of validator-container-2 is 97 % busy".</summary>
     public static string Use(Bottleneck b) => b.Resource is "none" or "" ? "no resource is near its limit"
         : ResourceName.Of(b.Name).Loaded(b.Where, NumberFormat.Percent(b.Utilisation));
+
+    private static double WindowMs(RunResult result, ExperimentDefinition experiment) =>
+        ResultCompletion.ObservedSeconds(result, experiment) * 1e3;
 
     private static long Unreached(Throughput t) => t.Rejections.GetValueOrDefault("unreachable");
 

@@ -13,6 +13,9 @@ internal enum LossReason
     Standstill,
     Resource,
     Fault,
+
+    /// <summary>Nodes waited for their state store. The queues before them fill, and other resources are idle meanwhile.</summary>
+    StoreStalled,
     Mempool,
     Unknown,
 }

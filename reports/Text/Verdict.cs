@@ -1,6 +1,8 @@
+using Aurigraph.Capacity.Ceilings;
 using Aurigraph.Experiment;
 using Aurigraph.Experiment.Faults;
 using Aurigraph.Measurement;
+using Aurigraph.Reports.Capacity.Wording;
 using Aurigraph.Reports.Judgement;
 using Aurigraph.Reports.Model;
 using Aurigraph.Reports.Thresholds;
@@ -12,8 +14,8 @@ namespace Aurigraph.Reports.Text;
 /// <summary>The verdict on a run, in sentences. The most serious finding comes first.</summary>
 /// <param name="Sentence">The main finding.</param>
 /// <param name="Beneath">Details: thresholds with the exit code, and the resource that saturates next.</param>
-/// <param name="Holds">Whether the system sustained the load: no violation, no killed container, all thresholds met, and the run
-/// complete.</param>
+/// <param name="Holds">Whether the system sustained the load: no violation, no killed container, all thresholds met, no ceiling
+/// exceeded, and the run complete.</param>
 public sealed record Verdict(string Sentence, string Beneath, bool Holds)
 {
     /// <summary>Derives the verdict from a result with evaluated thresholds.</summary>
@@ -22,15 +24,16 @@ public sealed record Verdict(string Sentence, string Beneath, bool Holds)
         ArgumentNullException.ThrowIfNull(result);
         ArgumentNullException.ThrowIfNull(experiment);
         string system = SystemName.Of(experiment);
+        ExceededCeiling? exceeded = RunJudgement.Exceeded(result, experiment);
         // A run that was stopped leaves the plan undecided, like its thresholds.
         string sentence = RunJudgement.IsUnmeasured(result, experiment)
             ? "The run was interrupted before anything could be measured."
-            : Cut(result) + Plan(result, experiment) + ScaleModelText.Lead(result.Slowdown) + Main(result, system, experiment)
+            : Cut(result) + Plan(result, experiment) + ScaleModelText.Lead(result.Slowdown) + Main(result, system, experiment, exceeded)
                 + Retries(result.Throughput) + Standstill(result, experiment) + UnusedRegions(experiment);
         string[] details =
             [Cause(result), Thresholds(result), Unchecked(result, experiment), Undecided(result), Omitted(result), Next(result)];
         string beneath = string.Join(' ', details.Where(s => s.Length > 0));
-        return new Verdict(NamedApplication.After(sentence, experiment), beneath, RunJudgement.Holds(result));
+        return new Verdict(NamedApplication.After(sentence, experiment), beneath, RunJudgement.Holds(result) && exceeded is null);
     }
 
     /// <summary>Such a run would otherwise pass for a test of long distances.</summary>
@@ -48,7 +51,7 @@ public sealed record Verdict(string Sentence, string Beneath, bool Holds)
     private static string Plan(RunResult result, ExperimentDefinition experiment) =>
         RunJudgement.WaitedForLeader(result, experiment) ? ShortWarmup.Of(result, experiment)!.Sentence + " " : "";
 
-    private static string Main(RunResult result, string system, ExperimentDefinition experiment)
+    private static string Main(RunResult result, string system, ExperimentDefinition experiment, ExceededCeiling? exceeded)
     {
         Throughput t = result.Throughput.ForClients();
         (string committed, string offered) = (NumberFormat.Short(t.CommittedTps), NumberFormat.Short(t.OfferedTps));
@@ -71,7 +74,7 @@ public sealed record Verdict(string Sentence, string Beneath, bool Holds)
             RunFinding.QueriesUnanswered => $"{subject} committed {committed} TPS, but answered only {QueryWords.Rates(result.Queries!)}."
                 + NotFinal(result) + FullDisks(result),
             _ when fails => $"{subject} committed {committed} {ofOffered}.{NotFinal(result)}{FullDisks(result)}",
-            _ => Sustained(result, experiment, system) + FullDisks(result)
+            _ => Sustained(result, experiment, system, exceeded) + FullDisks(result)
                 + (result.Stranded is { } stranded && result.FullDisks.Count == 0 ? $" But {stranded.Finding}" : ""),
         };
     }
@@ -103,7 +106,7 @@ public sealed record Verdict(string Sentence, string Beneath, bool Holds)
             + $"{(killed == 1 ? "was" : "were")} killed ({NumberFormat.Plural(RunJudgement.Kills(result), "kill")})";
     }
 
-    private static string Sustained(RunResult result, ExperimentDefinition experiment, string system)
+    private static string Sustained(RunResult result, ExperimentDefinition experiment, string system, ExceededCeiling? exceeded)
     {
         Throughput t = result.Throughput.ForClients();
         string edge = RatesLookEqual(t)
@@ -113,8 +116,19 @@ public sealed record Verdict(string Sentence, string Beneath, bool Holds)
             : RunJudgement.CommittedLess(t)
             ? $" (less than the {NumberFormat.Short(t.OfferedTps)} offered, because some became final after the window)"
             : "";
-        return $"{system} sustained {NumberFormat.Short(t.CommittedTps)} TPS{edge} and {Losses(t)}. 95 % of the transactions were final "
-            + $"within {Bound.Of(result.Finality, "p95")}.{Failures(t)}{Resent(t, experiment)}{NotFinal(result)}";
+        string carried = $"{NumberFormat.Short(t.CommittedTps)} TPS{edge} and {Losses(t)}";
+        string finding = exceeded is null ? $"{system} sustained {carried}" : $"{system} committed {carried}, but {NotLasting(exceeded)}";
+        return $"{finding}. 95 % of the transactions were final within {Bound.Of(result.Finality, "p95")}."
+            + $"{Failures(t)}{Resent(t, experiment)}{NotFinal(result)}";
+    }
+
+    private static string NotLasting(ExceededCeiling exceeded)
+    {
+        string limit = $"{NumberFormat.Short(exceeded.Ceiling.Tps)} TPS";
+        return exceeded.SecondsToStall is { } seconds
+            ? $"it cannot sustain that load: merging falls behind above {limit}, so the state store stalls after about "
+                + NumberFormat.Span(Math.Ceiling(seconds))
+            : $"it may not sustain that load: its calculated limit is {limit} ({CapacityWords.Resource(exceeded.Ceiling.Resource)})";
     }
 
     /// <summary>Whether rounding hides the difference between the offered and the committed rate.</summary>

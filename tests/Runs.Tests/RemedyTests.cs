@@ -177,6 +177,24 @@ public sealed class RemedyTests
     }
 
     [Fact]
+    public void A_hot_record_is_not_called_an_account() => Assert.Contains("changes one record", Run(
+        "workload.mix=[{ name: update, share: 100%, writes: 0, cpu: 2ms, records: { changes: 1, size: 100B } }]",
+        "workload.accounts.skew={ zipf: 2 }", "node.applyParallelism=2").Diagnosis!.Cause, StringComparison.Ordinal);
+
+    [Fact]
+    public void A_new_validator_that_still_waits_for_its_state_is_named_in_the_verdict()
+    {
+        string[] joining =
+        [
+            "deployment.containers[0].count=4", "faults=[{ at: 2s, join: validator-4 }]", "duration=4s", Light,
+            "consensus={ retainedEntries: 20, snapshotRate: 1MB }", "storage.dataSize=100MB",
+        ];
+
+        Assert.Contains("validator-4 did not catch up: it was still waiting for a snapshot", VerdictOf(Run(joining), joining),
+            StringComparison.Ordinal);
+    }
+
+    [Fact]
     public void A_healthy_run_has_no_diagnosis() => Assert.Null(Run().Diagnosis);
 
     private static (RunResult Before, RunResult After) BeforeAndAfter(string kind, string cause, params string[] changes)

@@ -57,6 +57,7 @@ public sealed class ScenarioWarningsTests
     [InlineData("node.apply-below-load", "costs.applyPerTransaction=2ms")]
     [InlineData("node.apply-below-load", "costs.diskReadLatency=20ms")]
     [InlineData("storage.disk-below-load", "costs.diskBandwidth=1MB/s")]
+    [InlineData("storage.merging-below-load", "costs.storeMergePerByte=1ms")]
     [InlineData("faults.after-load", "faults=[ { at: 36s, crash: leader } ]")]
     [InlineData("faults.overlap", "faults=[ { from: 1s, every: 1s, crash: leader, restartAfter: 2s } ]")]
     [InlineData("faults.no-effect", "faults=[ { at: 1s, crash: validator-1, restartAfter: 1s, disk: restored } ]")]

@@ -2,6 +2,7 @@ using System.Text.Json.Nodes;
 using Aurigraph.Capacity.Planning;
 using Aurigraph.Capacity.Study;
 using Aurigraph.Reports.Capacity.Decision;
+using Aurigraph.Reports.Capacity.Judgement;
 using Aurigraph.Reports.Capacity.Tables;
 using Aurigraph.Reports.Capacity.Wording;
 
@@ -35,6 +36,8 @@ public static partial class CapacityDocument
         ["bestSettingsTps"] = Number(row.BestTps),
         ["simulated"] = row.IsSimulated,
         ["remark"] = row.Remark,
+        ["changes"] = List(row.Changes ?? [], change => JsonValue.Create(change)),
+        ["warnings"] = List(row.Warnings, warning => JsonValue.Create(warning)),
         ["file"] = row.Files is [var file, ..] ? file.Name : null,
         ["judged"] = Judged(row.Written, subject),
         ["bestSettingsJudged"] = Judged(row.Best, subject),
@@ -51,6 +54,8 @@ public static partial class CapacityDocument
             ["reason"] = view.Reason,
             ["recoveringTps"] = Number(design.RecoveringTps),
             ["limit"] = design.Limit is null ? null : CapacityFindings.FirstLimit(view),
+            ["finalityP95"] = Number(design.AtSeventyPercent?.Result.Finality.P95),
+            ["tpsAtHorizon"] = Number(AgedLimit.Of(design)?.Tps),
             ["memoryPeak"] = Number(view.Fullest?.Peak),
             ["memoryLimit"] = Number(view.Fullest?.Limit),
             ["archiveBytesPerDay"] = Number(DailyWrites.Of(view)?.Archive),

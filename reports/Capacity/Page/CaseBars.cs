@@ -1,4 +1,5 @@
 using Aurigraph.Capacity.Study;
+using Aurigraph.Reports.Capacity.Judgement;
 using Aurigraph.Reports.Capacity.Wording;
 using Aurigraph.Reports.Charts;
 using Aurigraph.Reports.Page;
@@ -20,10 +21,20 @@ internal static class CaseBars
         var stated = new StudyCase("no change", StudyView.Sustained(subject.Capacity), subject.Capacity.Tuned?.SustainedTps)
         {
             IsSimulated = true,
+            Written = subject.Capacity,
+            Best = subject.Capacity.Tuned?.Judged,
         };
-        return new Chart($"What each change would do to {subject.Label}", "Highest sustained load in TPS, on a logarithmic scale",
-            narrow => Draw([stated, .. cases], subject.Need, narrow));
+        StudyCase[] rows = [stated, .. cases];
+        string when = rows.Any(row => (Aged(row.Written) ?? Aged(row.Best)) is not null) ? " at the horizon" : "";
+        return new Chart($"What each change would do to {subject.Label}", $"Highest sustained load in TPS{when}, on a logarithmic scale",
+            narrow => Draw(rows, subject.Need, narrow));
     }
+
+    private static double? Aged(ScenarioCapacity? design) => design is null ? null : AgedLimit.Of(design)?.Tps;
+
+    private static double Written(StudyCase row) => Aged(row.Written) ?? row.Tps ?? 0;
+
+    private static double Best(StudyCase row) => Aged(row.Best) ?? row.BestTps ?? 0;
 
     private static SvgCanvas Draw(StudyCase[] rows, double need, bool narrow)
     {
@@ -31,8 +42,8 @@ internal static class CaseBars
         Legend legend = ThroughputBars.LegendOf(hasBest, need > 0, hasLive: false);
         int barsHeight = (hasBest ? 2 : 1) * (ThroughputBars.BarHeight + 1), width = narrow ? 368 : 560;
         int top = legend.Height + 8, bottom = top + (rows.Length * (LabelHeight + barsHeight)) + 6;
-        var canvas = new SvgCanvas(narrow ? "narrow" : "wide", width, bottom + 22, string.Join(' ', rows.Select(CaseWords.Sentence)));
-        Axis axis = ThroughputBars.AxisOf(rows.SelectMany(row => new[] { row.Tps ?? 0, row.BestTps ?? 0, need }));
+        var canvas = new SvgCanvas(narrow ? "narrow" : "wide", width, bottom + 22, string.Join(' ', rows.Select(CaseWords.Brief)));
+        Axis axis = ThroughputBars.AxisOf(rows.SelectMany(row => new[] { Written(row), Best(row), need }));
         ChartFrame frame = new(canvas, axis) { Left = 16, Top = top, Right = width - 24, Bottom = bottom };
         legend.Draw(canvas, 0, 0);
         frame.DrawAxes();
@@ -41,9 +52,9 @@ internal static class CaseBars
             int barTop = top + (index * (LabelHeight + barsHeight)) + LabelHeight;
             string label = CaseWords.Label(row);
             canvas.Text("halo", frame.Left, barTop - 4, label.Length > LabelMax ? $"{label[..LabelMax]}…" : label);
-            ThroughputBars.Bar(frame, "f2", row.Tps ?? 0, barTop, need);
+            ThroughputBars.Bar(frame, "f2", Written(row), barTop, need);
             if (hasBest)
-                ThroughputBars.Bar(frame, "best", row.BestTps ?? 0, barTop + ThroughputBars.BarHeight + 1, need);
+                ThroughputBars.Bar(frame, "best", Best(row), barTop + ThroughputBars.BarHeight + 1, need);
             if (need > 0)
                 canvas.Line("limit over", frame.X(need), barTop - 2, frame.X(need), barTop + barsHeight + 1);
         }

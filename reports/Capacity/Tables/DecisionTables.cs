@@ -61,7 +61,7 @@ internal static class DecisionTables
             Assumptions.Workload(subject.Capacity.Experiment),
             $"To simulate a case of your own, run: {ProgramName.Text} capacity FILE --what-if disk=nvme. You can also ask for cores=8, "
                 + "accounts=50M or any scenario key.",
-            .. cases.Where(row => row.Remark.Length > 0).Select(CaseWords.Sentence),
+            .. cases.Where(row => row.Remark.Length > 0).Select(CaseWords.Brief),
             subject.Capacity.Tuned is null ? "" : "The best settings are those for the stated case; other cases may have better ones.",
             cases.Any(row => row.Files.Count > 0) ? "The simulated changes are beside this report, as what-if-1.yaml and so on." : "",
         ];
@@ -69,7 +69,10 @@ internal static class DecisionTables
             "Sustained TPS. A figure with “at most” is only calculated. A simulation often finds less, and seldom a little more",
             [new("Case", ColumnKind.Head), new("As written", ColumnKind.Strong), new("With the best settings", ColumnKind.Strong)],
             [
-                ["No change", Written(subject), Best(subject)],
+                [
+                    "No change", CaseWords.WithAge(Written(subject), subject.Capacity),
+                    CaseWords.WithAge(Best(subject), subject.Capacity.Tuned?.Judged),
+                ],
                 .. cases.Select(row => new[] { CaseWords.Label(row), CaseWords.Written(row), CaseWords.Best(row) }),
             ])
         {

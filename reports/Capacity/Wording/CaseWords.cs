@@ -1,4 +1,5 @@
 using Aurigraph.Capacity.Study;
+using Aurigraph.Reports.Capacity.Judgement;
 using Aurigraph.Units;
 
 namespace Aurigraph.Reports.Capacity.Wording;
@@ -10,29 +11,61 @@ internal static class CaseWords
     public static string Label(StudyCase row) => row.IsAsked ? PrintableText.Of(row.Change) : CapacityWords.Capital(row.Change);
 
     /// <summary>The load as written.</summary>
-    public static string Written(StudyCase row) => Load(row, row.Tps);
+    public static string Written(StudyCase row, string unit = "") => WithAge(Load(row, row.Tps, unit), row.Written, unit);
 
     /// <summary>The load with the best settings. One that was confirmed is already rounded down.</summary>
-    public static string Best(StudyCase row) =>
-        row is { IsSimulated: true, BestTps: > 0 and double confirmed } ? NumberFormat.Count(confirmed) : Load(row, row.BestTps);
+    public static string Best(StudyCase row, string unit = "") => WithAge(
+        row is { IsSimulated: true, BestTps: > 0 and double tps } ? NumberFormat.Count(tps) + unit : Load(row, row.BestTps, unit),
+        row.Best, unit);
 
-    /// <summary>A whole row as a sentence.</summary>
+    /// <summary>Puts the load at the horizon before the load at the start, if the state of a design grows and that lowers it.</summary>
+    public static string WithAge(string atStart, ScenarioCapacity? design, string unit = "") =>
+        design is null || AgedLimit.Of(design) is not { } aged ? atStart
+            : $"{(aged.Tps > 0 ? LoadWords.About(aged.Tps) + unit : "no load")} {aged.When} and {atStart} at first";
+
+    /// <summary>The loads of a row, and its remark, as a sentence.</summary>
+    public static string Brief(StudyCase row) => Loads(row, _ => "");
+
+    /// <summary>A whole row: its loads with their finality, memory and limit, what it changes, and its warnings.</summary>
     public static string Sentence(StudyCase row)
     {
+        string[] changes = row.Changes switch
+        {
+            null => [],
+            [] => ["The scenario already has that, so nothing changes."],
+            var some => [$"This changes {LoadWords.List([.. some], "and")}."],
+        };
+        return string.Join(' ', [Loads(row, Figures), .. changes.Concat(row.Warnings).Select(text => PrintableText.Of(text))]);
+    }
+
+    private static string Loads(StudyCase row, Func<ScenarioCapacity?, string> figures)
+    {
+        static string Comma(ScenarioCapacity? design) => design is null || AgedLimit.Of(design) is null ? "" : ",";
         List<string> parts = [];
-        if (row.Tps is { } written)
-            parts.Add($"{Written(row)}{(written > 0 ? " TPS" : "")} as written");
-        if (row.BestTps is { } best)
-            parts.Add($"{Best(row)}{(best > 0 ? " TPS" : "")} with the best settings");
+        if (row.Tps is not null)
+            parts.Add($"{Written(row, " TPS")}{Comma(row.Written)} as written{figures(row.Written)}");
+        if (row.BestTps is not null)
+            parts.Add($"{Best(row, " TPS")}{Comma(row.Best)} with the best settings{figures(row.Best)}");
         if (row.Remark.Length > 0)
             parts.Add(PrintableText.Of(row.Remark).TrimEnd('.'));
         return $"{Label(row)}: {string.Join("; ", parts)}{(row.Remark.EndsWith('?') ? "" : ".")}";
     }
 
-    private static string Load(StudyCase row, double? tps) => tps switch
+    /// <summary>Finality and memory are those at 70 % of the highest load, as everywhere in a report.</summary>
+    private static string Figures(ScenarioCapacity? design)
+    {
+        if (design is not { AtSeventyPercent: { } usual, Limit: { } limit })
+            return "";
+        RoleMemory fullest = usual.MemoryByRole(design.Experiment.Deployment).MaxBy(memory => (double)memory.Peak / memory.Limit)!;
+        string limited = limit.Kind == LimitKind.Unproven ? "no single limit" : $"limited by {CapacityWords.Limit(limit)}";
+        return $" (p95 {NumberFormat.Milliseconds(usual.Result.Finality.P95)}, "
+            + $"memory {NumberFormat.BytesOf(fullest.Peak, fullest.Limit)}, {limited})";
+    }
+
+    private static string Load(StudyCase row, double? tps, string unit) => tps switch
     {
         null => NumberFormat.Nothing,
-        > 0 => row.IsSimulated ? LoadWords.About(tps.Value) : LoadWords.AtMost(tps.Value),
+        > 0 => (row.IsSimulated ? LoadWords.About(tps.Value) : LoadWords.AtMost(tps.Value)) + unit,
         _ => "does not fit",
     };
 }

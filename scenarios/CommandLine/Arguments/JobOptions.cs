@@ -16,8 +16,8 @@ internal sealed class JobOptions
 
     private readonly Option<string> _cache = new("--cache")
     {
-        Description = "Saves the result of each simulation in this folder, and reuses results that are already there. Default for sweeps " +
-            "and with --cluster: the folder .jobs among the results.",
+        Description = "Saves the result of each simulation in this folder, and reuses results that are already there. Default for " +
+            "sweeps, for capacity studies and with --cluster: the folder .jobs among the results.",
         HelpName = "DIR",
     };
 
@@ -59,7 +59,7 @@ internal sealed class JobOptions
         var display = new ProgressDisplay();
         bool isCluster = reading.Flag(_cluster);
         return new JobPlace(Slots(reading, _jobs),
-            reading.Text(_cache) ?? (isCluster || alwaysCaches ? Path.Combine(results, ".jobs") : null),
+            reading.Text(_cache) ?? (isCluster || alwaysCaches ? Path.Combine(results, JobPlace.CacheName) : null),
             ClusterAddress.Read(_listen.Name, reading.Text(_listen) ?? ClusterAddress.Default),
             isCluster ? _member.Read(reading, display) : null, display);
     }

@@ -89,7 +89,8 @@ internal static class CapacityCommand
             LiveComparison? live = LastLiveRun.Find(wanted.Measured, folder);
             using var interrupt = new Interrupt();
             using var watched = ProgressFile.OfStudy(folder, scenarios.Select(s => s.Experiment.Name));
-            CapacityStudy study = place.Run(runner => StudyRun.Execute(order, scenarios, runner, place.Display, watched, interrupt.Token));
+            CapacityStudy study = place.CachingBeside(folder)
+                .Run(runner => StudyRun.Execute(order, scenarios, runner, place.Display, watched, interrupt.Token));
             study = wanted.IsLive ? Confirmed(study, scenarios, folder, place.Display, interrupt.Token) : study;
             folder = CapacityReport.FolderFor(study, folder);
             bool isGood = !study.Partial && StudyConditions.Of(study, wanted.Requirements).All(c => c.Holds);

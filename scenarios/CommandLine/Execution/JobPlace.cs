@@ -16,6 +16,28 @@ namespace Aurigraph.CommandLine.Execution;
 /// <param name="Display">Shows both the progress and the workers that come and go.</param>
 internal sealed record JobPlace(int Slots, string? Cache, IPEndPoint Listen, ClusterSettings? Cluster, ProgressDisplay Display)
 {
+    /// <summary>The name of the cache among the results.</summary>
+    public const string CacheName = ".jobs";
+
+    /// <summary>Adds a cache beside the folder of a report, unless one was chosen. Where none can be written, the work goes on without
+    /// it.</summary>
+    public JobPlace CachingBeside(string folder)
+    {
+        if (Cache is not null)
+            return this;
+        string beside = Path.GetRelativePath(".", Path.GetFullPath(Path.Combine(folder, "..", CacheName)));
+        try
+        {
+            AtomicFile.EnsureWritable(Path.Combine(Directory.CreateDirectory(beside).FullName, "result"));
+            return this with { Cache = beside };
+        }
+        catch (Exception problem) when (problem is IOException or UnauthorizedAccessException)
+        {
+            Display.Say($"The simulations are not kept for further questions, because {beside} cannot be written.");
+            return this;
+        }
+    }
+
     /// <summary>Checks that the cache survives a report that replaces a folder.</summary>
     /// <exception cref="ReportFolderException">The cache is that folder, or inside it.</exception>
     public void EnsureCacheOutside(string folder)

@@ -92,9 +92,9 @@ internal static class LoadAdvice
     private static void Store(ExperimentDefinition experiment, double peak, WarningList warnings)
     {
         IReadOnlyList<Ceiling> below =
-            CeilingLadder.Below(experiment, peak, Resources.Apply, Resources.StoreReads, Resources.DiskBandwidth);
+            CeilingLadder.Below(experiment, peak, Resources.Apply, Resources.StoreReads, Resources.DiskBandwidth, Resources.StoreMerging);
         string offered = $"the highest offered rate is {Number(peak)}.";
-        if (below.FirstOrDefault(c => c.Resource != Resources.DiskBandwidth && c.BoundsCommits) is { } apply)
+        if (below.FirstOrDefault(c => c is { Resource: Resources.Apply or Resources.StoreReads, BoundsCommits: true }) is { } apply)
         {
             (Container slowest, StoreModel slow) = experiment.Deployment.Containers.Where(c => c.Role == NodeRole.Validator)
                 .Select(c => (c, Store: StoreModel.Of(experiment, c))).MaxBy(s => s.Store.ApplySecondsPerTransaction);
@@ -102,10 +102,17 @@ internal static class LoadAdvice
                 ? $" because it reads {Counted(slow.DiskReadsPerTransaction, "block")} for each "
                     + $"(the cache serves {slow.HitRatio * 100:0.#} % of reads)"
                 : "";
-            string why = apply.Law == Resources.HotAccountLaw ? " because those that change the same account wait for each other" : misses;
+            string why = apply.Law != Resources.HotAccountLaw ? misses
+                : $" because those that change the same {slow.Execution.HotNoun} wait for each other";
             warnings.When(true, "node.apply-below-load",
                 $"With `applyParallelism` {experiment.ApplyParallelism}, a node of {slowest.Id} applies at most " +
                 $"{Transactions(apply.Tps)} per second{why}; {offered}");
+        }
+        if (below.FirstOrDefault(c => c.Resource == Resources.StoreMerging) is { } merging)
+        {
+            warnings.When(true, "storage.merging-below-load",
+                $"The state store merges the changes of at most {Transactions(merging.Tps)} per second, and stalls if they keep coming "
+                + $"faster; {offered}");
         }
         if (below.FirstOrDefault(c => c.Resource == Resources.DiskBandwidth) is { } disk)
         {

@@ -55,7 +55,7 @@ internal static class OverrideAdvice
         static string? DiskHost(Container container) => container.HasOwnDisk ? null : container.Host;
         return Steps(key) switch
         {
-            [.., "storage", "cache"] when experiment.Storage is { State: StateMode.Memory, Engine: not StateEngine.Memory } =>
+            [.., "storage", "cache"] when experiment.Storage.Engine != StateEngine.Memory && !experiment.LooksUpState() =>
                 "with `storage.state: memory`, the balances replace the cache. Set `storage.state=disk` to use one",
             [var group, var name] when AllContainersState(root, group, name) => Instead($"deployment.containers[*].{key}", "container"),
             ["network", "nic"] when AllHosts(c => c.HostOnNetwork, h => h.Nic is not null) => Instead("deployment.hosts[*].nic", "host"),

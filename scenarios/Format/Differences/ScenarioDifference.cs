@@ -38,6 +38,23 @@ public sealed class ScenarioDifference
     /// <summary>The changes. Each key is in exactly one.</summary>
     public IReadOnlyList<KeyChange> Changes { get; }
 
+    /// <summary>Each setting that differs between two valid scenarios, whether or not it can change alone. The numbers and places of
+    /// containers and nodes are left out.</summary>
+    /// <exception cref="ArgumentException">A scenario has errors.</exception>
+    public static IReadOnlyList<KeyChange> SettingsBetween(ScenarioReading a, ScenarioReading b)
+    {
+        ArgumentNullException.ThrowIfNull(a);
+        ArgumentNullException.ThrowIfNull(b);
+        var mix = new ScenarioMix(a.ResolvedYaml, b.ResolvedYaml);
+        return
+        [
+            .. from key in mix.Differing()
+               where key != ScenarioMix.Shape
+               let values = mix.Values(key)
+               select new KeyChange([key], [], values.From, values.To),
+        ];
+    }
+
     /// <summary>The experiment of A with some keys of B.</summary>
     /// <param name="keys">None, all, the needs of a change, or its needs with its keys.</param>
     /// <param name="seed">One of the seeds.</param>

@@ -47,6 +47,19 @@ public sealed class CapacityCommandTests : IDisposable
         Assert.DoesNotContain(_folder.Entries, e => e.StartsWith(".capacity", StringComparison.Ordinal));
     }
 
+    [Fact]
+    public async Task A_second_study_of_a_scenario_reuses_the_simulations_of_the_first()
+    {
+        string[] study = ["capacity", "known.yaml", "--seeds", "1", "--slo", "finality.p50 < 1ms", "--out", "results/study"];
+        (await _folder.RunAsync(study)).Exits(3);
+        string[] kept = Directory.GetFiles(_folder["results/.jobs"]);
+
+        CommandOutcome second = (await _folder.RunAsync(study)).Exits(3);
+
+        Assert.Contains(second.ErrorLines, line => line.StartsWith("Reused ", StringComparison.Ordinal));
+        Assert.Equal(kept.Order(StringComparer.Ordinal), Directory.GetFiles(_folder["results/.jobs"]).Order(StringComparer.Ordinal));
+    }
+
     [Theory]
     [InlineData("")]
     [InlineData(" --seeds 5")]

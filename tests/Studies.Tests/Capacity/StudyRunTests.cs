@@ -2,6 +2,7 @@ using System.Text.Json.Nodes;
 using Aurigraph.Capacity.Search;
 using Aurigraph.Capacity.Study;
 using Aurigraph.Reports.Capacity.Document;
+using Aurigraph.Experiment;
 using Aurigraph.Runs;
 using Aurigraph.Runs.Jobs;
 using Aurigraph.Runs.Progress;
@@ -57,6 +58,21 @@ public sealed class StudyRunTests : IDisposable
         Assert.Equal((2, true, 0), (saidBefore, study.Partial, study.Scenarios.Count));
         Assert.Equal([("slow", 500), ("twice", 1_000)], study.Unfinished.Select(s => (s.Experiment.Name, Math.Round(s.Knee!.Tps))));
         Assert.Equal(("finality.p95 < 200ms, lost == 0", "aurigraph-sim capacity slow.yaml"), (study.ServiceLevel, study.ReplayCommand));
+    }
+
+    [Fact]
+    public void Progress_is_complete_only_when_the_study_ends()
+    {
+        using var tally = new ProbeCounter(_said, null, ["slow"], Settings);
+        ExperimentDefinition slow = ScenarioReader.ExperimentOf(Slow)!;
+
+        tally.Entered("slow", SearchStage.Done);
+        for (int probe = 0; probe < 100; probe++)
+            tally.ProbeEnded(slow, virtualSeconds: 1, events: 1, ProbePurpose.Cases);
+        tally.Ended();
+
+        Assert.All(_said.Shares.SkipLast(1), share => Assert.InRange(share!.Value, 0, 0.999));
+        Assert.Equal(1, _said.Shares[^1]);
     }
 
     [Fact]
@@ -158,6 +174,8 @@ public sealed class StudyRunTests : IDisposable
     {
         public List<string> Lines { get; } = [];
 
+        public List<double?> Shares { get; } = [];
+
         public IProgressTask Begin(string name) => this;
 
         public void Announce(string kind, string text, IReadOnlyList<ProgressFact> facts) =>
@@ -167,10 +185,7 @@ public sealed class StudyRunTests : IDisposable
 
         public void Note(string line) => Lines.Add(line);
 
-        public void Show(double? share, string text, IReadOnlyList<ProgressFact>? facts = null)
-        {
-            // Only lines that stay are recorded.
-        }
+        public void Show(double? share, string text, IReadOnlyList<ProgressFact>? facts = null) => Shares.Add(share);
 
         public void Dispose()
         {

@@ -17,6 +17,13 @@ public sealed record StudyCase(string Change, double? Tps, double? BestTps)
     /// <summary>Why a simulated case lacks a load, or may sustain more than it; otherwise empty.</summary>
     public string Remark { get; init; } = "";
 
+    /// <summary>What a simulated case changes in the scenario as written, each as a phrase with the values before and after. Empty if
+    /// the scenario already was as asked, and null if the case has no valid scenario.</summary>
+    public IReadOnlyList<string>? Changes { get; init; }
+
+    /// <summary>The warnings that these changes add, as sentences.</summary>
+    public IReadOnlyList<string> Warnings { get; init; } = [];
+
     /// <summary>What the judge found for a simulated case as written; otherwise null.</summary>
     public ScenarioCapacity? Written { get; init; }
 

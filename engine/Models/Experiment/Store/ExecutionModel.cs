@@ -14,6 +14,12 @@ public readonly record struct ExecutionModel(double SerialNs, double ParallelNs,
     /// <summary>All of the time, in nanoseconds.</summary>
     public double TotalNs => SerialNs + ParallelNs;
 
+    /// <summary>Whether <see cref="HotNs"/> is that of the hottest record, which is then hotter than any account.</summary>
+    public bool IsHotRecord { get; init; }
+
+    /// <summary>What the transactions of <see cref="HotNs"/> change: "account" or "record".</summary>
+    public string HotNoun => IsHotRecord ? "record" : "account";
+
     /// <summary>The model of a scenario.</summary>
     public static ExecutionModel Of(ExperimentDefinition experiment)
     {
@@ -31,8 +37,9 @@ public readonly record struct ExecutionModel(double SerialNs, double ParallelNs,
         double first = new AccountPopularity(accounts.Count, accounts.Zipf).Groups[0].Probability;
         double firstRecord = !mix.HasRecords() ? 0
             : accounts.PopularityOfRecords(Math.Max(1, accounts.Records)).Groups[0].Probability;
-        return new ExecutionModel(ledgerNs, contractNs, Math.Max(mix.Mean(kind => kind.CpuNs * ShareOnFirstAccount(kind, first)),
-            mix.Mean(kind => kind.CpuNs * Math.Min(1, kind.Records.Changes * firstRecord))));
+        double onAccount = mix.Mean(kind => kind.CpuNs * ShareOnFirstAccount(kind, first));
+        double onRecord = mix.Mean(kind => kind.CpuNs * Math.Min(1, kind.Records.Changes * firstRecord));
+        return new ExecutionModel(ledgerNs, contractNs, Math.Max(onAccount, onRecord)) { IsHotRecord = onRecord > onAccount };
     }
 
     /// <summary>The mix of a scenario, or else one kind whose contract takes <c>costs.applyPerTransaction</c>.</summary>

@@ -19,6 +19,8 @@ internal sealed class ProbeCounter : IDisposable
     private const int ForCurves = 60;
     private const int ForRecommendation = 4;
     private const int ForSettings = 8;
+    private const int ForExplaining = 40;
+    private const int PerQuestion = 16;
 
     private readonly Lock _lock = new();
     private readonly Stopwatch _watch = Stopwatch.StartNew();
@@ -28,6 +30,9 @@ internal sealed class ProbeCounter : IDisposable
     private readonly Dictionary<ProbePurpose, Spent> _spent = [];
     private readonly int _usual;
     private bool _isRecommending;
+
+    // Probes for a scenario whose own search is done: its claims, steps and cases.
+    private int _explaining;
 
     /// <summary>Begins to count.</summary>
     /// <param name="display">Where the progress is shown; null for nowhere.</param>
@@ -46,11 +51,16 @@ internal sealed class ProbeCounter : IDisposable
     /// <summary>Completes when every scenario has a simulated figure for its knee, or is known to have none.</summary>
     public Task FirstKnees => Task.WhenAll(_searches.Values.Select(s => s.Simulated.Task));
 
+    /// <summary>How many questions the study answers; not negative.</summary>
+    public int Questions { get; init; }
+
     private int Probes => _spent.Values.Sum(s => s.Probes);
 
+    /// <summary>Always above <see cref="Probes"/>, so that only <see cref="Ended"/> shows the whole.</summary>
     private int Expected =>
         _searches.Values.Sum(s => s.Stage == SearchStage.Done ? s.Probes : Math.Max(s.Usual ?? _usual, s.Probes + 1))
-        + Math.Max(Trials, _isRecommending ? Math.Max(ForRecommendation, Trials + 1) : 0);
+        + Math.Max(Trials, _isRecommending ? Math.Max(ForRecommendation, Trials + 1) : 0)
+        + Math.Max(ForExplaining + (PerQuestion * Questions), _explaining + 1);
 
     private int Trials => _spent.GetValueOrDefault(ProbePurpose.Recommendation).Probes;
 
@@ -133,8 +143,11 @@ internal sealed class ProbeCounter : IDisposable
         {
             Spent before = _spent.GetValueOrDefault(purpose);
             _spent[purpose] = new Spent(before.Probes + 1, before.VirtualSeconds + (decimal)virtualSeconds, before.Events + events);
-            if (purpose != ProbePurpose.Recommendation)
-                _searches[experiment.Name].Probes++;
+            Search search = _searches[experiment.Name];
+            if (purpose != ProbePurpose.Recommendation && search.Stage == SearchStage.Done)
+                _explaining++;
+            else if (purpose != ProbePurpose.Recommendation)
+                search.Probes++;
             Show(experiment);
             Publish();
         }
@@ -155,6 +168,13 @@ internal sealed class ProbeCounter : IDisposable
             _spent.Remove(ProbePurpose.Recommendation);
     }
 
+    /// <summary>Reports that the study is complete.</summary>
+    public void Ended()
+    {
+        lock (_lock)
+            _task?.Show(1, $"{Whole(Probes)} probes", [new("probes", Whole(Probes)), new("of", Whole(Probes))]);
+    }
+
     /// <inheritdoc/>
     public void Dispose() => _task?.Dispose();
 
@@ -169,12 +189,12 @@ internal sealed class ProbeCounter : IDisposable
         Publish();
     }
 
-    private void Publish() => _watched?.Add((double)Probes / Math.Max(1, Expected),
+    private void Publish() => _watched?.Add((double)Probes / Expected,
         [.. _searches.Select(s => new KneeInProgress(s.Key, s.Value.Knee?.Tps, s.Value.Knee?.BasisName))]);
 
     private void Show(ExperimentDefinition experiment)
     {
-        (int probes, int expected) = (Probes, Math.Max(1, Expected));
+        (int probes, int expected) = (Probes, Expected);
         SearchStage stage = _searches[experiment.Name].Stage;
         string doing = stage switch
         {

@@ -44,10 +44,15 @@ public sealed class StudyRun
         IProgressDisplay? display, ProgressFile? watched, CancellationToken cancellation)
     {
         ArgumentNullException.ThrowIfNull(order);
-        using var tally = new ProbeCounter(display, watched, [.. scenarios.Select(s => s.Experiment.Name)], order.Settings);
+        using var tally = new ProbeCounter(display, watched, [.. scenarios.Select(s => s.Experiment.Name)], order.Settings)
+        {
+            Questions = order.Questions.Count,
+        };
         foreach (EarlyKnee knee in scenarios.Select(s => Calculated(s.Experiment)).OfType<EarlyKnee>())
             tally.Estimated(knee);
         CapacityStudy study = new StudyRun(scenarios, jobs, tally).RunAsync(order, display, cancellation).GetAwaiter().GetResult();
+        if (!study.Partial)
+            tally.Ended();
         return CheapestChange.AddTo(study, scenarios) with { Effort = tally.Effort(jobs.Slots) };
     }
 

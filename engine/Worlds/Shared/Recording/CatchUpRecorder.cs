@@ -76,9 +76,13 @@ public sealed class CatchUpRecorder(RunWindow window, CommitRecorder commits)
         _front = LogIndex.Max(_front, index);
     }
 
+    /// <summary>Whether a node has applied nothing yet, and waits for a snapshot.</summary>
+    public bool AwaitsState(NodeId node) =>
+        _receivers.GetValueOrDefault(node) is { WaitsSince: not null } && commits.AppliedBy(node).Index == LogIndex.Zero;
+
     /// <summary>Names those of the nodes that did not catch up; null if all did.</summary>
     /// <param name="experiment">The scenario that was run.</param>
-    /// <param name="nodes">The nodes that should have: they are up at the end, and validators among them vote.</param>
+    /// <param name="nodes">The nodes that should have: they are up at the end, and validators among them vote or await their state.</param>
     public Warning? Warn(ExperimentDefinition experiment, IEnumerable<NodeId> nodes) =>
         Stranded(experiment, nodes) is { } stranded ? new Warning(Warning.NotCaughtUp, stranded.Finding) : null;
 
@@ -98,9 +102,12 @@ public sealed class CatchUpRecorder(RunWindow window, CommitRecorder commits)
     private string? Describe(NodeId node, Duration limit)
     {
         Receiver? receiver = _receivers.GetValueOrDefault(node);
-        string who = node.Role == NodeRole.Validator ? $"{node}, a voter, did not catch up" : $"{node} did not catch up";
+        string who = node.Role == NodeRole.Validator && !AwaitsState(node) ? $"{node}, a voter, did not catch up"
+            : $"{node} did not catch up";
         if (receiver is { LackingBytes: > 0 })
             return $"{who}: its disk lacks {NumberFormat.Bytes(receiver.LackingBytes)} for a snapshot beside its old state";
+        if (AwaitsState(node))
+            return $"{who}: it was still waiting for a snapshot of {NumberFormat.Bytes(receiver!.Bytes)} at the end";
         if (receiver is { MostInARow: > 1 })
             return $"{who}: it needed {receiver.MostInARow} snapshots in a row";
         if (receiver is not null && receiver.BehindAfterLoad > limit)

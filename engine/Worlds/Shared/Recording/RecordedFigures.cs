@@ -13,7 +13,8 @@ public sealed class RecordedFigures(Recorder recorder)
     public RunResult Result(ExperimentDefinition experiment, RunIdentity identity, RunWindow window, VirtualTime end, WorldFigures world)
     {
         CensoredLatencies finality = recorder.Transactions.Finality(end);
-        NodeId[] running = [.. world.Nodes.Where(n => n.Up).Select(n => n.Id).Where(recorder.Members.Counts)];
+        NodeId[] running =
+            [.. world.Nodes.Where(n => n.Up).Select(n => n.Id).Where(n => recorder.Members.Counts(n) || recorder.CatchUps.AwaitsState(n))];
         Warning? behind = recorder.CatchUps.Warn(experiment, running);
         return new RunResult
         {

@@ -4,6 +4,7 @@ using Aurigraph.Capacity.Study;
 using Aurigraph.Experiment;
 using Aurigraph.Runs;
 using Aurigraph.Studies.Planning;
+using Aurigraph.Units;
 
 namespace Aurigraph.Studies.Capacity.Questions;
 
@@ -15,6 +16,14 @@ namespace Aurigraph.Studies.Capacity.Questions;
 /// <param name="runner">Runs the simulations.</param>
 internal sealed class CaseStudy(LoadedScenario scenario, ScenarioCapacity found, CapacitySettings settings, IProbeRunner runner)
 {
+    /// <summary>A container that must grow gets at least this share of its fixed memory for the load.</summary>
+    private const double LoadShare = 0.25;
+
+    private const long MemoryStep = 100_000_000;
+
+    /// <summary>A remark that applies only to the best settings; empty if the remark is.</summary>
+    public static string AtBest(string remark) => remark.Length == 0 ? "" : $"with the best settings, {remark}";
+
     /// <summary>The user's questions, then the usual cases. Those are simulated only in a thorough study, and are left out if the
     /// scenario sustains no load with any settings.</summary>
     /// <param name="questions">Questions without errors.</param>
@@ -49,29 +58,56 @@ internal sealed class CaseStudy(LoadedScenario scenario, ScenarioCapacity found,
 
     private async Task<StudyCase> SimulatedAsync(CaseVariant variant, string name, CancellationToken cancellation)
     {
-        Answer[] answers = await Task.WhenAll(AsWrittenAsync(variant.Written, cancellation), AtBestAsync(variant.Best, cancellation))
-            .ConfigureAwait(false);
+        Answer[] answers = await Task.WhenAll(
+            AnswerAsync(variant.Written, found.Experiment, design => JudgeAsync(design, expected: null, cancellation)),
+            AnswerAsync(variant.Best, found.Tuned?.Experiment, design => AtBestAsync(design, cancellation))).ConfigureAwait(false);
         (Answer written, Answer best) = (answers[0], answers[1]);
+        QuestionEffect? effect = variant.Written is null ? null : new QuestionEffect(scenario, variant.Written);
         return new StudyCase(variant.Change, written.Judged?.Knee?.Mid ?? written.Tps, best.Tps)
         {
             IsSimulated = true,
             Written = written.Judged,
             Best = best.Judged,
-            Remark = string.Join("; ", new[] { variant.Problem, written.Remark, best.Remark }.Where(remark => remark.Length > 0)),
+            Remark = string.Join("; ", new[] { variant.Problem, written.Remark, AtBest(best.Remark) }.Where(remark => remark.Length > 0)),
+            Changes = effect?.Changes(),
+            Warnings = effect?.Warnings() ?? [],
             Files = [.. FileOf(variant.Written, name), .. FileOf(variant.Best, $"{name}-best")],
         };
     }
 
-    private async Task<Answer> AsWrittenAsync(LoadedScenario? variant, CancellationToken cancellation) =>
-        variant is null ? new Answer(null) : await JudgeAsync(variant, expected: null, cancellation).ConfigureAwait(false);
+    /// <summary>Judges a design. If it does not fit its memory, the remark says how much would do, and what it sustains then.</summary>
+    private static async Task<Answer> AnswerAsync(
+        LoadedScenario? design, ExperimentDefinition? unchanged, Func<LoadedScenario, Task<Answer>> judge)
+    {
+        if (design is null || unchanged is null)
+            return new Answer(null);
+        Answer answer = await judge(design).ConfigureAwait(false);
+        if (MemoryThatFits(design.Experiment, unchanged) is not { } size)
+            return answer;
+        IEnumerable<string> small = LayoutWords.Entries(design, container => !Fits(container));
+        Answer? roomy = DesignFile.Changed(design, [.. small.Select(entry => $"{entry}.memory={size}")]) is { } larger
+            ? await judge(larger).ConfigureAwait(false) : null;
+        string outcome = roomy?.Tps is > 0 and double tps ? $", and then it sustains {NumberFormat.Count(tps)} TPS"
+            : roomy is { Remark.Length: > 0 } ? $", and then {roomy.Remark}" : "";
+        return answer with { Remark = $"the containers that lack memory need {NumberFormat.Bytes(size.Bytes)} each{outcome}" };
+    }
 
-    private async Task<Answer> AtBestAsync(LoadedScenario? variant, CancellationToken cancellation)
+    /// <summary>A limit that leaves each container as much room for the load as it had; null if all fit.</summary>
+    private static ByteCount? MemoryThatFits(ExperimentDefinition design, ExperimentDefinition unchanged)
+    {
+        double RoomOf(Container container) => unchanged.Deployment.Containers.Where(old => old.Role == container.Role)
+            .Select(old => (double)(old.Memory - old.FixedMemory).Bytes).Append(LoadShare * container.FixedMemory.Bytes).Max();
+        double? bytes = design.Deployment.Containers.Where(c => !Fits(c)).Max(c => (double?)c.FixedMemory.Bytes + RoomOf(c));
+        return bytes is null ? null : new ByteCount((long)Math.Ceiling(bytes.Value / MemoryStep) * MemoryStep);
+    }
+
+    private static bool Fits(Container container) => container.FixedMemory <= container.Memory;
+
+    private async Task<Answer> AtBestAsync(LoadedScenario variant, CancellationToken cancellation)
     {
         double? guess = Scaled(found.Tuned?.Experiment, found.Tuned?.SustainedTps, variant);
-        if (variant is not { Experiment.Workload.Closed: null } || guess is not > 0)
-            return new Answer(guess == 0 ? 0 : null);
-        Answer answer = await JudgeAsync(variant, guess, cancellation).ConfigureAwait(false);
-        return answer.Remark.Length > 0 ? answer with { Remark = $"with the best settings, {answer.Remark}" } : answer;
+        return variant.Experiment.Workload.Closed is null && guess > 0
+            ? await JudgeAsync(variant, guess, cancellation).ConfigureAwait(false) : new Answer(guess == 0 ? 0 : null);
     }
 
     private async Task<Answer> JudgeAsync(LoadedScenario variant, double? expected, CancellationToken cancellation)

@@ -28,7 +28,7 @@ internal sealed record CaseVariant(string Change, LoadedScenario? Written, Loade
         LoadedScenario? written = question.Of(scenario, out string ofWritten), best = tuned is null ? null : question.Of(tuned, out ofBest);
         string? listed = OtherChoices.Listed(scenario, "crypto.scheme");
         bool hasListed = listed is not null && question.Text.Split('=') is ["crypto.scheme" or "signatures", var name] && name == listed;
-        return new CaseVariant(change, written, best, ofWritten.Length > 0 ? ofWritten : ofBest)
+        return new CaseVariant(change, written, best, ofWritten.Length > 0 ? ofWritten : CaseStudy.AtBest(ofBest))
         {
             ListedScheme = hasListed ? written?.Experiment.Crypto.Scheme : null,
         };
@@ -49,6 +49,8 @@ internal sealed record CaseVariant(string Change, LoadedScenario? Written, Loade
         yield return ("a contract of 20 us in each transaction", "contract=20us");
         yield return ("that contract on 8 threads", "contract=20us,node.applyParallelism=8");
         yield return ("2 queries for each transaction", "queries=2");
+        if (scenario.Workload.Protocol is ClientProtocol.Http or ClientProtocol.Grpc)
+            yield return ("clients that send batches over gRPC", "clients=grpc-batch");
         if (scenario.Workload.Protocol != ClientProtocol.Http)
             yield return ("clients that use HTTP", "clients=http");
         if (scenario.Storage is { Engine: StateEngine.RocksDb, IsOnDisk: true })

@@ -16,27 +16,40 @@ public sealed record Question(string Text)
 
     /// <summary>Applies a question without an <see cref="Error"/> to a scenario.</summary>
     /// <param name="scenario">The scenario.</param>
-    /// <param name="problem">Why the changes give no valid scenario; empty if they do.</param>
+    /// <param name="problem">Why the changes give no valid scenario, or would not reach a simulation; otherwise empty.</param>
     /// <returns>Null if there is a problem.</returns>
     public LoadedScenario? Of(LoadedScenario scenario, out string problem)
     {
-        problem = Changes().Select(change => QuestionWords.Misfit(scenario, change[0])).OfType<string>().FirstOrDefault("");
-        if (problem.Length > 0)
-            return null;
-
-        // No probe has faults or addresses, and they may name nodes that the question removes.
-        List<string> settings = [.. DesignFile.WithoutNodeNames(scenario)];
-        foreach ((int index, string[] change) in Changes().Index())
+        try
         {
-            // Some keys are valid only together, so a step between them need not be.
-            LoadedScenario soFar = (index == 0 ? null : DesignFile.Changed(scenario, settings)) ?? scenario;
-            settings.AddRange(QuestionWords.Settings(soFar, change[0], change[1]));
+            problem = "";
+            return AppliedTo(scenario);
         }
-        ScenarioReading reading = DesignFile.Read(scenario, settings);
-        if (reading.Experiment is { } changed)
-            return new LoadedScenario(scenario.File, [.. scenario.Overrides, .. settings], changed, reading);
-        problem = $"{reading.Errors[0].Path}: {reading.Errors[0].Message}".TrimStart(':', ' ');
-        return null;
+        catch (QuestionException refusal)
+        {
+            problem = refusal.Message;
+            return null;
+        }
+    }
+
+    private LoadedScenario AppliedTo(LoadedScenario scenario)
+    {
+        // No probe has faults or addresses, and they may name nodes that the question removes.
+        List<string> pending = [.. DesignFile.WithoutNodeNames(scenario)], ofKeys = [];
+        foreach (string[] change in Changes())
+        {
+            string[] settings = QuestionWords.Settings(scenario, change[0], change[1]);
+            pending.AddRange(settings);
+            ofKeys.AddRange(QuestionWords.IsKey(change[0]) ? settings : []);
+            // Some keys are valid only together, so a step between them need not be.
+            if (DesignFile.Changed(scenario, pending) is { } changed)
+                (scenario, pending) = (changed, []);
+        }
+        if (pending.Count > 0 && DesignFile.Read(scenario, pending).Errors is [var error, ..])
+            throw new QuestionException($"{error.Path}: {error.Message}".TrimStart(':', ' '));
+        ScenarioWarning? idle = ofKeys.Count == 0 ? null
+            : DesignFile.Read(scenario, ofKeys).Warnings.FirstOrDefault(warning => warning.Code == ScenarioWarning.NoEffect);
+        return idle is null ? scenario : throw new QuestionException(char.ToLowerInvariant(idle.Text[0]) + idle.Text[1..].TrimEnd('.'));
     }
 
     /// <summary>Each change, split at its first equals sign. A comma within brackets belongs to a value.</summary>
