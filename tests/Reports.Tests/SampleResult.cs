@@ -104,8 +104,8 @@ internal static class SampleResult
             BatchPerTransactionNs = 50,
             ApplyPerTransactionNs = 4_000,
             ContextSwitchNs = 3_000,
-            DiskSyncLatency = Duration.FromMicroseconds(200),
-            DiskBandwidth = new Bandwidth(1e9),
+            DiskSyncLatency = Duration.FromMicroseconds(20),
+            DiskBandwidth = new Bandwidth(1e10), // With less, a ceiling would contradict the result.
             Quantum = Duration.FromMilliseconds(1),
         },
         Workload = new Workload

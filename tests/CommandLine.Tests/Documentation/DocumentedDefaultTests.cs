@@ -50,6 +50,8 @@ public sealed class DocumentedDefaultTests : IDisposable
         ["network.regions: those of its links, if the network is a separate file"] = "[a, b]",
         ["costs.diskReadBandwidth: `diskBandwidth` if this table sets it, else from `base`"] = "7MB/s",
         ["costs.stateBytesPerTransaction: from `base`, else the size of the accounts"] = "250B",
+        ["costs.storeMergePerRecordByte: from `base`, else the costs of accounts"] = CostIn("epyc-milan", "storeMergePerRecordByte"),
+        ["storage.mergeThreads: one for every two cores and every 256 MB, from 1 to 16"] = "1",
         ["costs.verifySignature: from `base`"] = $"{{ ed25519: {ReferenceCost("ed25519")} }}",
         ["costs.verifyGroupSpeedup: from `base`, else 1"] = "1",
         ["costs.application.factor: from `base`, else 1"] = "1",
@@ -85,7 +87,7 @@ public sealed class DocumentedDefaultTests : IDisposable
         "deployment.hosts[].disk.readIops", "deployment.hosts[].disk.readLatency", "deployment.hosts[].disk.queueDepth",
         "costs.diskReadBandwidth", "costs.stateBytesPerTransaction", "workload.retry.timeout", "faults[].until",
         "faults[](crash).restartAfter", "faults[](link).latency", "faults[](link).loss", "faults[](link).bandwidth", "storage.readAhead",
-        "simulation.changedCalls", "workload.records.ranks", "workload.meanShare",
+        "simulation.changedCalls", "workload.records.ranks", "workload.meanShare", "storage.mergeThreads",
     ];
 
     private readonly ScenarioFolder _folder = new();
@@ -157,8 +159,10 @@ public sealed class DocumentedDefaultTests : IDisposable
         };
     }
 
-    private static string ReferenceCost(string name) => TextSearch.All(
-        File.ReadAllText(RepositoryFolder.PathOf("scenarios/catalog/costs/reference.yaml")), $"^ *{name}: (?<it>.*)").Single();
+    private static string ReferenceCost(string name) => CostIn("reference", name);
+
+    private static string CostIn(string table, string name) => TextSearch.All(
+        File.ReadAllText(RepositoryFolder.PathOf($"scenarios/catalog/costs/{table}.yaml")), $"^ *{name}: (?<it>.*)").Single();
 
     private static object Run(LoadedScenario scenario)
     {

@@ -45,6 +45,7 @@ internal static class KeyPlaces
         ("costs.diskReadBandwidth", null, [Disk]),
         ("costs.diskBandwidth", null, ["costs={ diskReadBandwidth: 7MB/s }"]),
         ("costs.stateBytesPerTransaction", null, ["costs={}", "storage.writeBuffer=16KB"]),
+        ("costs.storeMergePerRecordByte", null, ["costs={ base: epyc-milan }"]),
         ("costs.application.factor", null, [ApplicationCosts]),
         ("costs.application.kinds[].", null, [ApplicationCosts]),
         ("costs.kernel.", null, ["costs={ kernel: {} }"]),

@@ -59,7 +59,8 @@ internal sealed class RestAudit
     private static KeptAtRestAttribute? RuleOf(FieldInfo field)
     {
         Type type = field.FieldType;
-        bool canGrow = type is { IsClass: true, Namespace: "System.Collections.Generic" } && type.GenericTypeArguments[0] != typeof(NodeId);
+        bool canGrow = type is { IsClass: true, Namespace: "System.Collections.Generic", GenericTypeArguments: [var key, ..] }
+            && key != typeof(NodeId);
         // A parameter of a primary constructor belongs to whoever has passed it.
         bool isOwned = !field.Name.EndsWith(">P", StringComparison.Ordinal);
         return field.GetCustomAttribute<KeptAtRestAttribute>() ?? (canGrow && isOwned ? new KeptAtRestAttribute(0) : null);
