@@ -44,6 +44,7 @@ public sealed class CampaignTests
     [InlineData("archive-written-again-after-crashes")] // Writes that a crash has lost take no room.
     [InlineData("snapshot-behind-received-entries")] // The node must not apply those entries twice.
     [InlineData("joiner-with-a-damaged-log")] // The operator must not wait for it to join.
+    [InlineData("clients-wait-for-their-gateway")] // The run must not close while a ready node is still out.
     [InlineData("damage-found-by-a-peers-request")]
     [InlineData("first-batch-on-a-shared-disk")] // It takes longer than an election timeout.
     [InlineData("burst-beyond-the-retained-entries")] // A business node rightly gets a snapshot.

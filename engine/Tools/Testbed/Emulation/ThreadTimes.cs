@@ -12,7 +12,7 @@ internal sealed class ThreadTimes
 
     private readonly Dictionary<NodeThread, long> _readNanoseconds = [];
     private readonly Dictionary<NodeThread, double> _cores = [];
-    private RunWindow _window;
+    private RunWindow _window = new(VirtualTime.Zero, VirtualTime.Zero);
     private VirtualTime _counted;
 
     /// <summary>The mean number of cores that a thread used in the window, even if it has ended since.</summary>

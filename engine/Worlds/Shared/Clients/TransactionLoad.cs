@@ -58,10 +58,12 @@ public sealed class TransactionLoad : ITransactionClients
     /// <inheritdoc cref="GrpcConnections.Unused"/>
     internal IEnumerable<NodeId> UnusedNodes => _failover?.Unused ?? [];
 
-    /// <summary>Counts the held transactions that a node could take now. Call it only at the end of a run: it moves the turn of a
-    /// failover.</summary>
-    public long CountSendable() =>
-        _streams.Where(s => Choose(s.Key) is { IsNone: false } node && _network.IsConnected(node)).Sum(s => s.Value.Held);
+    /// <summary>Counts the held transactions that a node could take now, or as soon as the gateway has seen that it is ready. Call it
+    /// only at the end of a run: it moves the turn of a failover.</summary>
+    public long CountSendable() => _streams.Where(stream => FindsNode(stream.Key)).Sum(stream => stream.Value.Held);
+
+    /// <summary>Ends the measurement window now. Clients go on submitting, but retry no more.</summary>
+    public void CloseWindow() => _window.Close(_time.Now);
 
     /// <summary>Ends the run. Held transactions that were never sent count as rejected.</summary>
     public void GiveUp()
@@ -112,6 +114,9 @@ public sealed class TransactionLoad : ITransactionClients
     /// <summary>The node that gets the transactions which are addressed to a node now; none if clients find no leader, or the gateway
     /// finds no node.</summary>
     private NodeId Choose(NodeId addressed) => _workload.ToLeader ? _network.Leader : _failover?.Choose(addressed) ?? addressed;
+
+    private bool FindsNode(NodeId home) => Choose(home) is { IsNone: false } node ? _network.IsConnected(node)
+        : _failover is not null && _network.IsConnected(home) && _network.IsReady(home) == true;
 
     private void Submit(NodeId addressed, TransactionGroup group, Retried? retry)
     {

@@ -166,8 +166,9 @@ internal sealed class Closing(SimulatedWorld world) : IKernelEvent
 
     private void Send()
     {
-        // The clients of the load are done, and would take these transactions for their own.
+        // The clients of the load are done, and would take these transactions for their own. What they still hold would get no answer.
         world.Recorder.Clients = null;
+        world.Load.GiveUp();
         foreach ((int place, SimulatedNode node) in world.Nodes.Index())
         {
             if (!node.IsUp || node.Id.Role != world.Experiment.Workload.SubmitTo)
