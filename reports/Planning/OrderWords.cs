@@ -93,14 +93,16 @@ public static class OrderWords
         return string.Join(' ', new[] { protocol, finding, ClientStreams.Advice(e, design.Target.Tps) }.OfType<string>());
     }
 
-    /// <summary>How much memory the fullest container of each role has used in its simulation.</summary>
+    /// <summary>How much memory the fullest container of each role uses. A simulation ends long before a large cache is full, so the
+    /// horizon counts too.</summary>
     internal static string Memory(Plan design) => design.Trial is not { } trial ? "" : string.Join("; ",
         from container in trial.Experiment.Deployment.Containers
         join figures in trial.Result.Containers on container.Id equals figures.Id
-        group figures by container.Role into role
-        let fullest = role.MaxBy(figures => figures.MemoryPeak)
-        select $"{role.Key.ToString().ToLowerInvariant()} containers use {NumberFormat.Bytes(fullest.MemoryPeak)} of "
-            + NumberFormat.Bytes(fullest.MemoryLimit));
+        let later = trial.Horizon?.Memory.FirstOrDefault(outlook => outlook.Container == container.Id)?.Bytes ?? 0
+        group (Used: Math.Max(figures.MemoryPeak, later), Limit: figures.MemoryLimit) by container.Role into role
+        let fullest = role.MaxBy(memory => memory.Used)
+        select $"{role.Key.ToString().ToLowerInvariant()} containers use {NumberFormat.Bytes(fullest.Used)} of "
+            + NumberFormat.Bytes(fullest.Limit));
 
     /// <summary>Up to four names, joined by "or".</summary>
     internal static string AnyOf(IReadOnlyList<string> names) =>

@@ -14,6 +14,9 @@ internal sealed class Alternatives(LoadedScenario scenario, Planner planner, Ord
 {
     private static readonly double[] Loads = [0.25, 0.5, 2, 4];
 
+    // The bill that formulas give without any change.
+    private double? _unchanged;
+
     private ExperimentDefinition Now => scenario.Experiment;
 
     /// <summary>The order with its alternatives; without them if the deadline passes.</summary>
@@ -45,12 +48,20 @@ internal sealed class Alternatives(LoadedScenario scenario, Planner planner, Ord
             _ => "fewer validators",
         };
         Plan? design = Like(Now, planner.Rules with { Kept = [.. planner.Rules.Kept.Except([kept])] });
-        return new Alternative(change, $"--release {kept.ToString().ToLowerInvariant()}", design?.Bill.Total);
+        return new Alternative(change, $"--release {kept.ToString().ToLowerInvariant()}", BillOf(design));
     }
 
     private IEnumerable<Alternative> Chosen((string Change, string Setting) choice) =>
         DesignFile.Changed(scenario, [choice.Setting]) is { Experiment: var other }
-            ? [new Alternative(choice.Change, $"--set {choice.Setting}", Like(other, planner.Rules)?.Bill.Total)] : [];
+            ? [new Alternative(choice.Change, $"--set {choice.Setting}", BillOf(Like(other, planner.Rules)))] : [];
+
+    /// <summary>Simulations and samples may have made the order larger than formulas alone would. Any alternative needs that as well, and
+    /// must not seem to save it.</summary>
+    private double? BillOf(Plan? calculated)
+    {
+        _unchanged ??= Like(Now, planner.Rules)?.Bill.Total ?? order.Design.Bill.Total;
+        return calculated is null ? null : Math.Round(calculated.Bill.Total + order.Design.Bill.Total - _unchanged.Value, 2);
+    }
 
     private Plan? Like(ExperimentDefinition experiment, PlanRules rules, double times = 1) =>
         new Planner(experiment, scenario.Reading.ContainerGroups, planner.Target with { Tps = times * planner.Target.Tps }, rules)

@@ -3,6 +3,7 @@ using Aurigraph.Runs;
 using Aurigraph.Scenarios;
 using Aurigraph.Scenarios.Differences;
 using Aurigraph.Units;
+using Aurigraph.Worlds;
 
 namespace Aurigraph.Studies.Capacity.Questions;
 
@@ -33,6 +34,8 @@ internal sealed class QuestionEffect(LoadedScenario before, LoadedScenario after
         // A word sets every key that could apply, so some of them may have no effect.
         HashSet<string> known = [ScenarioWarning.NoEffect, .. before.Reading.Warnings.Select(warning => warning.Code)];
         List<string> added = [.. after.Reading.Warnings.Where(warning => known.Add(warning.Code)).Select(warning => warning.Text)];
+        added.AddRange(IgnoredSettings.OfSimulation(after.Experiment).Except(IgnoredSettings.OfSimulation(before.Experiment))
+            .Select(warning => warning.Text));
         if (after.Experiment.LooksUpState() && Most(after, c => c.Memory) > Most(before, c => c.Memory)
             && Most(after, c => c.StateCache) <= Most(before, c => c.StateCache))
         {
