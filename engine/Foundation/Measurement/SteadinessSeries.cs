@@ -9,6 +9,9 @@ public sealed record SteadinessSeries
     /// <summary>Time from one sample of these series to the next, seconds: one slice, or several if the run is long.</summary>
     public double StepSeconds { get; init; } = SliceSeconds;
 
+    /// <summary>The part of the measurement window that the run covered, seconds; null if that was not recorded.</summary>
+    public double? WindowSeconds { get; init; }
+
     /// <summary>Transactions admitted and not yet final at the end of each step.</summary>
     public required IReadOnlyList<long> InFlight { get; init; }
 

@@ -43,11 +43,35 @@ public static class SimulationRun
         Action<RunProgress>? progress = null, CancellationToken cancellation = default)
     {
         using var world = new SimulatedWorld(experiment, new Trace(capturedBlock: capturedBlock), log);
-        world.Profiler = new Profiler(world);
-        (bool complete, OperationFigures? operations) = Run(world, progress, cancellation);
-        bool violated = world.Recorder.Safety.Violations.Count > 0;
-        RunResult result = new ResultBuilder(world, identity, partial: !complete && !violated, operations).Build();
-        return new SimulationOutcome(world.Profiler.AddTo(result), world.Trace.Blocks) { Captured = world.Trace.Captured };
+        RunResult result = Measure(world, identity, progress, cancellation);
+        return new SimulationOutcome(result, world.Trace.Blocks) { Captured = world.Trace.Captured };
+    }
+
+    /// <summary>Runs an experiment only until its caller has seen enough. The window then ends, and the load goes on until all that was
+    /// due in the window is settled, so that the last transactions meet the same load as the others.</summary>
+    /// <param name="experiment">The experiment to run. Its window is the longest that the caller wants.</param>
+    /// <param name="identity">Version and machine, copied into the result.</param>
+    /// <param name="looks">The lengths of the window at which the caller looks, ascending.</param>
+    /// <param name="isEnough">Takes the partial result so far, and returns whether the window ends.</param>
+    /// <param name="cancellation">Ends the run early. The result then holds what was measured so far and is marked partial.</param>
+    public static RunResult Sample(ExperimentDefinition experiment, RunIdentity identity, IEnumerable<Duration> looks,
+        Func<RunResult, bool> isEnough, CancellationToken cancellation)
+    {
+        using var world = new SimulatedWorld(experiment, new Trace());
+        Queue<VirtualTime> due = new(looks.Select(length => world.Window.Start + length));
+        return Measure(world, identity, Look, cancellation);
+
+        void Look(RunProgress progress)
+        {
+            if (!due.TryPeek(out VirtualTime next) || progress.Time < next)
+                return;
+            due.Dequeue();
+            if (!isEnough(new ResultBuilder(world, identity, partial: true, operations: null).BuildSoFar()))
+                return;
+            world.Window.Close(progress.Time);
+            world.Load.CloseWindow();
+            world.Usage.OnWindowClosed();
+        }
     }
 
     /// <summary>Runs an experiment only to see whether it breaks a property. This is faster than to measure it as well.</summary>
@@ -105,15 +129,26 @@ public static class SimulationRun
         }
     }
 
+    private static RunResult Measure(
+        SimulatedWorld world, RunIdentity identity, Action<RunProgress>? progress, CancellationToken cancellation)
+    {
+        world.Profiler = new Profiler(world);
+        (bool complete, OperationFigures? operations) = Run(world, progress, cancellation);
+        bool violated = world.Recorder.Safety.Violations.Count > 0;
+        return world.Profiler.AddTo(new ResultBuilder(world, identity, partial: !complete && !violated, operations).Build());
+    }
+
     private static (bool IsComplete, OperationFigures? Operations) Run(
         SimulatedWorld world, Action<RunProgress>? progress, CancellationToken cancellation)
     {
-        bool complete = Load(world, progress, cancellation) && Drain(world, cancellation);
+        bool complete = Load(world, progress, cancellation)
+            && (world.IsWindowCut ? AwaitWindow(world, cancellation) : Drain(world, cancellation));
+        bool isDrained = complete && !world.IsWindowCut;
         world.Conservation.CheckAll();
         OperationFigures? operations = JudgeOperations(world);
-        if (complete)
+        if (isDrained)
             world.Full?.CheckArchives();
-        if (complete && world.Experiment.MustRecover)
+        if (isDrained && world.Experiment.MustRecover)
             world.Recorder.Safety.Note(RecoveryJudge.Violation(world));
         world.Load.GiveUp();
         return (complete, operations);
@@ -158,6 +193,20 @@ public static class SimulationRun
             Final = world.Recorder.Transactions.Final,
             Faults = world.Faults.TakeFired(),
         };
+    }
+
+    /// <summary>Runs until all transactions and queries of the window have their answers, but at most for the time of a drain.</summary>
+    private static bool AwaitWindow(SimulatedWorld world, CancellationToken cancellation)
+    {
+        VirtualTime limit = world.Kernel.Now + world.Experiment.Drain;
+        // What was due at the very end has not reached a node yet.
+        bool goesOn = Advance(world, world.Kernel.Now + SteadinessRecorder.Slice + world.Experiment.Workload.ClientLatency, cancellation);
+        while (goesOn && world.Kernel.Now < limit && IsAwaited(world.Kernel.Now))
+            goesOn = Advance(world, world.Kernel.Now + SteadinessRecorder.Slice, cancellation);
+        return goesOn;
+
+        bool IsAwaited(VirtualTime now) =>
+            world.Recorder.Transactions.Unfinished(now).Count > 0 || world.Recorder.Queries.Figures(now).Latency.Unfinished > 0;
     }
 
     private static bool Drain(SimulatedWorld world, CancellationToken cancellation)

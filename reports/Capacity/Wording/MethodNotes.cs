@@ -41,7 +41,7 @@ internal static class MethodNotes
 
     /// <summary>A sentence for each scenario whose knee could not be measured, with the reason.</summary>
     public static IEnumerable<string> Fallbacks(StudyView view) => view.Scenarios.Where(s => s.Capacity.FallbackReason is not null)
-        .Select(s => s.Capacity.Knee is null ? $"{s.Label} got the thorough search, because {s.Capacity.FallbackReason}."
+        .Select(s => s.Capacity.Knee is null ? $"{s.Label} has no knee, because {s.Capacity.FallbackReason}."
             : $"The knee of {s.Label} was bisected, because {s.Capacity.FallbackReason}.");
 
     private static string Search(CapacityStudy study)
@@ -59,7 +59,7 @@ internal static class MethodNotes
             { Seeds.Count: 1 } => $"{first}, which was the only seed",
             { IsThorough: true } => $"{first}, confirmed to 2 % with {others} more",
             { SearchesEachSeed: true } => $"{first}, and searched again with {others} more",
-            _ => $"{first}, and compared with a short overload with {others} more",
+            _ => $"{first}, and compared with a rough search with {others} more",
         };
     }
 

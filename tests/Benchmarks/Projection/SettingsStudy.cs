@@ -93,9 +93,9 @@ internal sealed class SettingsStudy : IProbeRunner
         ScenarioReading reading = Read(name, []);
         ExperimentDefinition scenario = reading.Experiment!;
         double ceiling = CeilingLadder.Of(scenario)[0].Tps;
-        KneeBracket written = await new KneeSearch(Probe(), new ProbeLog())
-            .FindAsync(scenario, scenario.Seed, ceiling, 1.1, 1.03, ceiling / 100, 2 * ceiling, CancellationToken.None).ConfigureAwait(false);
-        double knee = written.Sustained ?? 0;
+        FoundKnee written = await new KneeSearch(Probe(), new ProbeLog(), KneeSearch.UsualResolution) { Lowest = ceiling / 100 }
+            .FindAsync(scenario, scenario.Seed, ceiling, CancellationToken.None).ConfigureAwait(false);
+        double knee = written.Bracket.Sustained ?? 0;
         BestSettings? best = await new SettingsSearch(this, Level, changes => Read(name, changes.Select(c => c.Setting)).Experiment)
             .FindAsync(scenario, reading.ContainerGroups, knee, CancellationToken.None).ConfigureAwait(false);
         double found = best?.SustainedTps ?? knee;
@@ -134,5 +134,5 @@ internal sealed class SettingsStudy : IProbeRunner
         return (await RunAsync(plain, CancellationToken.None).ConfigureAwait(false)).Thresholds.All(threshold => threshold.Passed);
     }
 
-    private LoadProbe Probe() => new(this, Level) { StopsEarly = true, Slack = 0.002 };
+    private LoadProbe Probe() => new(this, Level);
 }

@@ -113,13 +113,13 @@ internal sealed class RandomDesign
         {
             Resources.AdmissionCpu => a => [Cost("verifySignature", a)],
             Resources.ValidatorCpu or Resources.HostCpu => a => [Cost("verifySignature", a), .. everyValidator],
-            Resources.EventLoop => a => [Invariant($"costs.messagePerByte={200 / a:F2}ns"), .. cores],
+            Resources.EventLoop => a => [Invariant($"costs.messagePerByte={200 / a:F2}ns"), "storage.mergeThreads=1", .. cores],
             Resources.Checkpoints => a =>
-                [Cost("storeWritePerAccount", a), Invariant($"costs.checkpointPerByte={200 / a:F2}ns"), .. cores],
+                [Cost("storeWritePerAccount", a), Invariant($"costs.checkpointPerByte={200 / a:F2}ns"), "storage.mergeThreads=1", .. cores],
             Resources.SerialSection => a => [Cost("serialPerTransaction", a), .. cores],
             Resources.Apply => a => [Cost("applyPerTransaction", a), .. cores],
             Resources.StoreReads => a => [Cost("diskReadLatency", a)],
-            Resources.StoreMerging => a => [Invariant($"costs.storeMergePerByte={200 / a:F2}ns"), .. cores],
+            Resources.StoreMerging => a => [Invariant($"costs.storeMergePerByte={200 / a:F2}ns"), "storage.mergeThreads=1", .. cores],
             Resources.DiskBandwidth => a => [Invariant($"costs.diskBandwidth={20 * a:F3}MB/s")],
             Resources.LeaderEgress => a => [Nic(a), "consensus.dissemination=leader"],
             Resources.OriginEgress => a => [Nic(a), "deployment.containers[1].count=1"],

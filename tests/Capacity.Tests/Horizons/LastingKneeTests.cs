@@ -19,9 +19,9 @@ public sealed class LastingKneeTests(ITestOutputHelper output)
     public async Task A_plain_run_of_five_minutes_carries_95_percent_of_the_knee_and_no_node_falls_behind(string limit)
     {
         ExperimentDefinition design = DesignOf(limit);
-        var search = new ScenarioSearch(
+        var judge = new DesignJudge(
             new Search.SimulatedRunner(), new CapacitySettings(DefaultServiceLevel.Standard.Conditions, 1), design, new ProbeLog());
-        double knee = (await search.FirstAsync(ShortRuns.Of(design, 0), CancellationToken.None)).Bracket.Sustained!.Value;
+        double knee = (await judge.HighestAsync(CancellationToken.None)).Bracket.Sustained!.Value;
 
         (ExperimentDefinition steady, RunResult plain) = Run(design with { Seed = 7 }, 0.95 * knee, 300);
 

@@ -83,7 +83,7 @@ public sealed class DesignSearchTests
 
         double seconds = StoreModel.Of(plan.Experiment, plan.Experiment.Deployment.Containers[0]).CheckpointTransactionsMax / Million.Tps;
         Assert.True(seconds > StoreModel.CheckpointInterval.Seconds);
-        Assert.InRange(DesignTrial.FirstWindow(plan.Experiment, Million.Tps).Seconds, 4 * seconds, 60);
+        Assert.InRange(Capacity.SteadyStates.ProbeLength.ForCheckpoints(plan.Experiment, Million.Tps).Seconds, 4 * seconds, 60);
     }
 
     [Fact]

@@ -1,8 +1,6 @@
 using Aurigraph.Capacity.Ceilings;
 using Aurigraph.Capacity.Orders;
 using Aurigraph.Capacity.Planning;
-using Aurigraph.Capacity.Search;
-using Aurigraph.Capacity.SteadyStates;
 using Aurigraph.Capacity.Tests.Search;
 using Aurigraph.Experiment;
 using Aurigraph.Measurement;
@@ -18,8 +16,9 @@ public sealed class DesignTrialTests
     [Trait("Category", "slow")]
     public async Task After_a_loss_the_other_validators_share_its_subscribers_as_calculated()
     {
-        // A result names only its busiest resource, so sending must cost more than applying.
-        ExperimentDefinition design = Design("costs.messagePerByte=0.5ns", "costs.applyPerTransaction=200ns");
+        // A result names only its busiest resource, so sending must cost more than applying. With three cores, the loop sends.
+        ExperimentDefinition design =
+            Design("costs.messagePerByte=0.5ns", "costs.applyPerTransaction=200ns", "deployment.containers[0].cores=3");
 
         DesignTrial trial = await DesignTrial.RunAsync(new SimulatedRunner(), design, Target(200_000), Surviving);
 
@@ -57,17 +56,6 @@ public sealed class DesignTrialTests
         Assert.False(trial.Within(0.8).IsConfirmed);
     }
 
-    [Theory]
-    [InlineData(0.98, true)]
-    [InlineData(0.9, false)]
-    public async Task Only_a_small_shortfall_in_a_short_window_gets_a_longer_one(double committedShare, bool isConfirmed)
-    {
-        DesignTrial trial = await DesignTrial.RunAsync(new ShortOfCommits(committedShare), Design(), Target(2_000), PlanRules.Default);
-
-        Assert.Equal(isConfirmed, trial.IsConfirmed);
-        Assert.Equal(isConfirmed, trial.Experiment.Duration > DesignTrial.Window);
-    }
-
     private static PlanTarget Target(double tps) => new(tps, [new Threshold("finality.p95 < 400ms", "finality.p95", "<", 400)]);
 
     private static ExperimentDefinition Design(params string[] overrides) => ScenarioReader.ReadText("""
@@ -85,21 +73,4 @@ public sealed class DesignTrialTests
         costs: { diskBandwidth: 8GB/s, diskSyncLatency: 100us }
         workload: { stages: [ { rate: 1K/s, for: rest } ], accounts: { count: 10K }, client: { failover: true } }
         """, "feeding.yaml", overrides).Experiment!;
-
-    /// <summary>Lets each short window end during a stall.</summary>
-    private sealed class ShortOfCommits(double share) : IProbeRunner
-    {
-        public Task<RunResult> RunAsync(ExperimentDefinition experiment, CancellationToken cancellation) =>
-            RunAsync(experiment, EarlyEnd.Never, cancellation);
-
-        public async Task<RunResult> RunAsync(ExperimentDefinition experiment, EarlyEnd end, CancellationToken cancellation)
-        {
-            RunResult run = await new SimulatedRunner().RunAsync(experiment, end, cancellation);
-            return experiment.Duration > DesignTrial.Window ? run : run with
-            {
-                Throughput = run.Throughput with { CommittedTps = share * run.Throughput.OfferedTps },
-                Thresholds = [.. run.Thresholds.Select(t => t with { Passed = !t.Expression.StartsWith("committed", StringComparison.Ordinal) })],
-            };
-        }
-    }
 }

@@ -31,10 +31,9 @@ public sealed class DrawnKneeTests(ITestOutputHelper output)
         var design = DrawnDesign.Of(number);
         Threshold[] level = [new("finality.p95 < limit", "finality.p95", "<", design.LimitMs)];
         var log = new ProbeLog();
-        var search = new ScenarioSearch(new SimulatedRunner(), new CapacitySettings(level, 1), design.Experiment, log);
+        var judge = new DesignJudge(new SimulatedRunner(), new CapacitySettings(level, 1), design.Experiment, log);
 
-        Probe idle = (await search.IdleAsync(CancellationToken.None))!;
-        FirstKnee found = await search.FirstAsync(ShortRuns.Of(design.Experiment, idle.Finality.P95!.Value), CancellationToken.None);
+        FoundKnee found = await judge.HighestAsync(CancellationToken.None);
 
         double knee = found.Bracket.Sustained!.Value;
         SteadyVerdict below = await PlainRunAsync(design.Experiment, level, 0.95 * knee);
@@ -47,13 +46,12 @@ public sealed class DrawnKneeTests(ITestOutputHelper output)
         Assert.True(above.Outcome != SteadyOutcome.Sustained, story);
     }
 
-    /// <summary>The slack lets a queue that holds its length count as carried, whether or not its finality has settled.</summary>
     private static async Task<SteadyVerdict> PlainRunAsync(ExperimentDefinition design, Threshold[] level, double rate)
     {
-        SteadyRun run = await new SteadyRunner(new SimulatedRunner(), EarlyEnd.Hopeless)
+        SteadyRun run = await new SteadyRunner(new SimulatedRunner())
             .RunAsync(design, rate, design.Seed + 1_000, design.Warmup, Duration.FromSeconds(60), level, CancellationToken.None);
         RunResult result = run.Result;
         Assert.Empty(result.Safety.Violations);
-        return SteadyState.Judge(run.Experiment, result, slack: 0.001);
+        return SteadyState.Judge(run.Experiment, result);
     }
 }

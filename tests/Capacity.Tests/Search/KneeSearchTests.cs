@@ -1,88 +1,119 @@
 using Aurigraph.Capacity.Search;
-using Aurigraph.Capacity.Study;
 using Aurigraph.Experiment;
+using Aurigraph.Measurement;
 using CsCheck;
 
 namespace Aurigraph.Capacity.Tests.Search;
 
+/// <summary>The knees of scripted networks.</summary>
 public sealed class KneeSearchTests
 {
-    private static readonly ExperimentDefinition Scenario = SampleRun.Network(200);
+    private static readonly ExperimentDefinition Scenario = SampleRun.Network(0);
 
     [Fact]
     [Trait("Category", "property")]
     public Task The_search_finds_any_knee_from_any_starting_point() =>
-        Gen.Select(Gen.Double[1, 7], Gen.Double[0, 8], Gen.Double[1.01, 3]).SampleAsync(async (knee, guess, step) =>
+        Gen.Select(Gen.Double[1, 7], Gen.Double[0, 8]).SampleAsync(async (knee, guess) =>
         {
             double capacity = Math.Pow(10, knee);
-            KneeBracket found = await FindAsync(_ => capacity, Math.Pow(10, guess), step, 1, 1e9);
+            KneeBracket found = (await FindAsync(new ScriptedRunner(_ => capacity), Math.Pow(10, guess), 1.02, highest: 1e9)).Bracket;
 
             Assert.InRange(capacity, found.Sustained!.Value, found.Refused!.Value);
             Assert.True(found.Refused <= found.Sustained * 1.025, $"{found} is wider than 2 %");
         }, iter: 300);
 
     [Fact]
-    public async Task There_is_no_knee_when_even_the_lowest_rate_is_not_sustained() =>
-        Assert.Equal(new KneeBracket(null, 10), await FindAsync(_ => 5, 1_000, 1.2, 10, 1e6));
-
-    [Fact]
-    public async Task There_is_no_upper_bound_when_the_highest_rate_is_sustained() =>
-        Assert.Equal(new KneeBracket(1e6, null), await FindAsync(_ => 1e9, 1_000, 1.2, 10, 1e6));
-
-    [Fact]
-    public async Task The_search_needs_few_probes_near_the_knee()
+    public async Task There_is_no_knee_when_even_the_lowest_rate_is_not_sustained()
     {
-        var runner = new ScriptedRunner(_ => 1_000);
-        var search = new KneeSearch(new LoadProbe(runner, []), new ProbeLog());
+        FoundKnee found = await FindAsync(new ScriptedRunner(_ => 5), 1_000, lowest: 10);
 
-        await search.FindAsync(Scenario, 1, 995, 1.015, 1.02, 1, 1e6, CancellationToken.None);
-
-        Assert.InRange(runner.Runs, 2, 3);
+        Assert.Equal((new KneeBracket(null, 10), "no load passed"), (found.Bracket, found.FallbackReason));
     }
 
     [Fact]
-    public async Task The_throughput_under_overload_leads_to_the_knee_in_two_more_probes()
-    {
-        ScriptedRunner runner = Committing(1_000);
+    public async Task There_is_no_upper_bound_when_the_highest_rate_is_sustained() =>
+        Assert.Equal(new KneeBracket(1e6, null), (await FindAsync(new ScriptedRunner(_ => 1e9), 1_000)).Bracket);
 
-        KneeBracket found = await FindFinelyAsync(runner, 1_200);
+    [Theory]
+    [InlineData(5_000, 2)]
+    [InlineData(4_300, 3)]
+    [InlineData(1_200, 3)]
+    [InlineData(5_800, 4)]
+    public async Task A_network_that_keeps_its_throughput_under_overload_is_measured_in_a_few_runs(double capacity, int runsMax)
+    {
+        var runner = new ScriptedRunner(_ => capacity) { UnderOverload = _ => capacity };
+
+        FoundKnee found = await FindAsync(runner, 5_000);
+
+        Assert.Null(found.FallbackReason);
+        Assert.InRange(found.Bracket.Sustained!.Value, 0.97 * capacity, capacity);
+        Assert.InRange(found.Bracket.Refused!.Value, capacity, 1.12 * found.Bracket.Sustained.Value);
+        Assert.InRange(runner.Runs, 2, runsMax);
+    }
+
+    [Fact]
+    public async Task The_throughput_under_overload_leads_a_thorough_search_to_the_knee_in_two_more_probes()
+    {
+        var runner = new ScriptedRunner(_ => 1_000) { UnderOverload = _ => 1_000 };
+
+        KneeBracket found = (await FindAsync(runner, 1_000, 1.0075, isThorough: true)).Bracket;
 
         Assert.InRange(1_000, found.Sustained!.Value, found.Refused!.Value);
+        Assert.InRange(found.Refused.Value / found.Sustained.Value, 1, 1.01);
         Assert.Equal(3, runner.Runs);
     }
 
     [Fact]
     [Trait("Category", "property")]
-    public Task A_misleading_throughput_under_overload_does_not_change_the_knee() =>
+    public Task A_misleading_throughput_under_overload_does_not_change_a_thorough_knee() =>
         Gen.Select(Gen.Double[0, 3_000], Gen.Double[500, 3_000]).SampleAsync(async (throughput, guess) =>
         {
-            KneeBracket found = await FindFinelyAsync(Committing(throughput), guess);
+            var runner = new ScriptedRunner(_ => 1_000) { UnderOverload = rate => Math.Min(throughput, rate) };
+
+            KneeBracket found = (await FindAsync(runner, guess, 1.0075, isThorough: true)).Bracket;
 
             Assert.InRange(1_000, found.Sustained!.Value, found.Refused!.Value);
             Assert.True(found.Refused <= found.Sustained * 1.01, $"{found} is too wide");
         }, iter: 300);
 
-    [Fact]
-    public async Task Other_seeds_wait_for_runs_to_settle_if_that_decides_the_first_knee()
+    [Theory]
+    [InlineData(0)]
+    [InlineData(0.3)]
+    [InlineData(0.6)]
+    [InlineData(0.85)]
+    public async Task A_network_whose_throughput_collapses_is_bisected_and_says_so(double share)
     {
-        var runner = new ScriptedRunner(_ => 5_000,
-            r => r.Throughput.OfferedTps > 3_000 ? r with { Steadiness = r.Steadiness! with { SecondHalfP95 = 50 } } : r);
+        FoundKnee found = await FindAsync(new ScriptedRunner(_ => 4_000) { UnderOverload = _ => share * 4_000 }, 5_000);
 
-        ScenarioCapacity found = await new ScenarioSearch(runner, new CapacitySettings([], 2), Scenario, new ProbeLog())
-            .FindAsync(CancellationToken.None);
-
-        Assert.InRange(found.Knee!.SeedHigh, 2_900, 3_000);
+        Assert.Equal("its throughput collapses under overload", found.FallbackReason);
+        Assert.InRange(found.Bracket.Sustained!.Value, 4_000 / 1.035, 4_000);
     }
 
-    private static ScriptedRunner Committing(double throughput) =>
-        new(_ => 1_000, r => r with { Throughput = r.Throughput with { CommittedTps = Math.Min(throughput, r.Throughput.OfferedTps) } });
+    [Fact]
+    public async Task A_throughput_that_no_run_sustains_is_not_taken_for_the_knee()
+    {
+        FoundKnee found = await FindAsync(new ScriptedRunner(_ => 3_000) { UnderOverload = rate => Math.Min(5_000, rate / 1.01) }, 5_000);
 
-    private static Task<KneeBracket> FindFinelyAsync(ScriptedRunner runner, double guess) =>
-        new KneeSearch(new LoadProbe(runner, []), new ProbeLog())
-            .FindAsync(Scenario, 1, guess, 1.2, 1.0075, 1, 1e6, CancellationToken.None);
+        Assert.InRange(found.Bracket.Sustained!.Value, 3_000 / 1.035, 3_000);
+    }
 
-    private static Task<KneeBracket> FindAsync(Func<ExperimentDefinition, double> capacity, double guess, double step,
-        double lowest, double highest) =>
-        new KneeSearch(new LoadProbe(new ScriptedRunner(capacity), []), new ProbeLog())
-            .FindAsync(Scenario, 1, guess, step, 1.02, lowest, highest, CancellationToken.None);
+    [Fact]
+    public async Task A_limit_on_finality_that_fails_first_decides_the_knee()
+    {
+        static RunResult Late(RunResult result)
+        {
+            double p95 = result.Throughput.OfferedTps / 100;
+            return result with { Thresholds = [new ThresholdOutcome("finality.p95 < 20ms", p95, p95 < 20, false)] };
+        }
+
+        FoundKnee found = await FindAsync(new ScriptedRunner(_ => 5_000, Late) { UnderOverload = _ => 5_000 }, 5_000);
+
+        Assert.Equal("it misses the service level before it is overloaded", found.FallbackReason);
+        Assert.InRange(found.Bracket.Sustained!.Value, 2_000 / 1.035, 2_000);
+    }
+
+    private static Task<FoundKnee> FindAsync(ScriptedRunner runner, double guess, double resolution = KneeSearch.UsualResolution,
+        double lowest = 1, double highest = 1e6, bool isThorough = false) =>
+        new KneeSearch(new LoadProbe(runner, []), new ProbeLog(), resolution) { Lowest = lowest, Highest = highest, IsThorough = isThorough }
+            .FindAsync(Scenario, 1, guess, CancellationToken.None);
 }

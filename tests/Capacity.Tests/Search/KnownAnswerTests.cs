@@ -61,7 +61,7 @@ public sealed class KnownAnswerTests
     public async Task A_quarter_more_store_reads_gain_about_a_quarter_where_reads_are_the_bottleneck()
     {
         ScenarioCapacity found = await KnownAnswer.FindAsync("""
-            storage: { engine: rocksdb, cache: 100MB, writeBuffer: 1MB, dataSize: 100GB, bloomFilterBits: 30 }
+            storage: { engine: rocksdb, cache: 100MB, writeBuffer: 4MB, dataSize: 100GB, bloomFilterBits: 30 }
             costs: { base: free, storeReadsPerTransaction: 1, storeReadAhead: 4, diskReadLatency: 1ms, applyPerTransaction: 1us }
             """);
 
@@ -108,7 +108,7 @@ public sealed class KnownAnswerTests
     }
 
     private const string Merging = """
-        storage: { engine: rocksdb, cache: 200MB, dataSize: 100MB, compression: none, writeAmplification: 11, writeBuffer: 64MB }
+        storage: { engine: rocksdb, cache: 200MB, dataSize: 100MB, compression: none, writeAmplification: 11, writeBuffer: 64MB, mergeThreads: 1 }
         costs: { base: free, stateBytesPerTransaction: 1KB, storeMergePerByte: 100ns }
         """;
 }

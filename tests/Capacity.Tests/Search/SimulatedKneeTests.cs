@@ -19,8 +19,7 @@ public sealed class SimulatedKneeTests
         for (ulong seed = 1; seed <= 20; seed++)
         {
             // Only the search itself; other tests cover the rest of a study.
-            KneeBracket bracket = (await Search(SampleRun.Network(200) with { Seed = seed }, 1, "finality.p95 < 200ms")
-                .FirstAsync(null, CancellationToken.None)).Bracket;
+            KneeBracket bracket = (await FirstAsync(seed, isThorough: true)).Bracket;
             KneeEstimate knee = KneeIntervals.Of(bracket, [], []);
             Assert.True(Math.Abs(knee.Mid - Known) <= 0.02 * Known, $"seed {seed}: expected a knee of {Known}, found {knee.Mid}");
             held += knee.Low <= Known && Known <= knee.High ? 1 : 0;
@@ -33,8 +32,7 @@ public sealed class SimulatedKneeTests
     {
         for (ulong seed = 1; seed <= 20; seed++)
         {
-            ExperimentDefinition scenario = SampleRun.Network(200) with { Seed = seed };
-            FirstKnee found = await Search(scenario, 1, "finality.p95 < 200ms").FirstAsync(ShortRuns.Of(scenario, 0), CancellationToken.None);
+            FoundKnee found = await FirstAsync(seed, isThorough: false);
             KneeEstimate knee = KneeIntervals.Of(found.Bracket, [], []);
             Assert.Null(found.FallbackReason);
             Assert.InRange(knee.Mid, 0.97 * Known, Known);
@@ -102,6 +100,10 @@ public sealed class SimulatedKneeTests
 
         Assert.Contains("already fails", refused.Message, StringComparison.Ordinal);
     }
+
+    private static Task<FoundKnee> FirstAsync(ulong seed, bool isThorough) =>
+        new DesignJudge(new SimulatedRunner(), new CapacitySettings(DefaultServiceLevel.Standard.Conditions, 1) { IsThorough = isThorough },
+            SampleRun.Network(200) with { Seed = seed }, new ProbeLog()).HighestAsync(CancellationToken.None);
 
     private static Task<ScenarioCapacity> FindAsync(ExperimentDefinition scenario, int seeds,
         string serviceLevel = "finality.p95 < 200ms") =>

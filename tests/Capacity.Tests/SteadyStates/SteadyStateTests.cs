@@ -9,7 +9,8 @@ namespace Aurigraph.Capacity.Tests.SteadyStates;
 public sealed class SteadyStateTests
 {
     private static readonly ExperimentDefinition Experiment =
-        SampleRun.Network(200) with { Warmup = Duration.FromSeconds(2), Duration = Duration.FromSeconds(9) };
+        SampleRun.Network(200, "warmup=2s", "duration=9s", "workload.stages=[{ rate: 1000/s, for: rest }]");
+
     private static readonly RunResult Steady = SampleRun.At(Experiment, 1_000, isOverloaded: false);
 
     [Fact]
@@ -78,16 +79,6 @@ public sealed class SteadyStateTests
         Assert.Equal(reason, SteadyState.Judge(Experiment with { Thresholds = [condition] }, missed).Reason);
     }
 
-    [Fact]
-    public void Slack_excuses_a_run_that_has_not_settled_but_not_one_that_fills_up()
-    {
-        RunResult uneven = Steady with { Steadiness = Steady.Steadiness! with { SecondHalfP95 = 50 } };
-
-        Assert.Equal(SteadyOutcome.Unsettled, Judge(uneven).Outcome);
-        Assert.Equal(SteadyOutcome.Sustained, SteadyState.Judge(Experiment, uneven, 0.01).Outcome);
-        Assert.Equal(SteadyOutcome.Filling, SteadyState.Judge(Experiment, WithFill(1e6, s => 1e3 * s, levelsOff: false), 0.01).Outcome);
-    }
-
     [Theory]
     [InlineData(0.3, SteadyOutcome.Filling, false)]
     [InlineData(0.02, SteadyOutcome.Filling, true)]
@@ -107,23 +98,66 @@ public sealed class SteadyStateTests
         Assert.Equal(loss > 0, verdict.Reason.StartsWith("business-2 does not keep up", StringComparison.Ordinal));
     }
 
-    [Theory]
-    [InlineData(0, SteadyOutcome.Sustained)]
-    [InlineData(3, SteadyOutcome.Unsettled)]
-    public void With_slack_a_slowly_growing_backlog_counts_only_if_finality_grows_too(double msPerSecond, SteadyOutcome outcome)
+    [Fact]
+    public void A_backlog_that_returns_to_its_low_point_in_each_period_does_not_grow()
     {
-        double[] seconds = [.. Enumerable.Range(1, 110).Select(i => i * SteadinessSeries.SliceSeconds)];
-        SteadinessSeries series = Steady.Steadiness! with
+        long[] bursts = [.. Enumerable.Range(0, 110).Select(sample => sample >= 20 && (sample - 20) % 45 is > 20 and < 40 ? 5_000L : 100)];
+        var length = new ProbeLength(Seconds(2), Seconds(4.5), Seconds(9), Seconds(27)) { Period = Seconds(4.5) };
+
+        SteadyVerdict verdict = SteadyState.Judge(Experiment, Steady with { Steadiness = Steady.Steadiness! with { InFlight = bursts } }, length);
+
+        Assert.Equal((SteadyOutcome.Sustained, false), (verdict.Outcome, verdict.IsDoubtful));
+    }
+
+    [Theory]
+    [InlineData(0, SteadyOutcome.Sustained, true)]
+    [InlineData(40, SteadyOutcome.MissesServiceLevel, true)]
+    [InlineData(80, SteadyOutcome.MissesServiceLevel, false)]
+    public void A_quarter_of_a_window_decides_only_if_far_more_was_late_than_the_whole_allows(
+        double percentLate, SteadyOutcome outcome, bool isDoubtful)
+    {
+        Threshold limit = new("finality.p95 < 200ms", "finality.p95", "<", 200);
+        RunResult soFar = Steady with
         {
-            InFlight = [.. seconds.Select(s => 100 + (long)(3 * s))],
-            MeanFinality = [.. seconds.Select(s => (double?)(100 + (msPerSecond * s)))],
+            Partial = true,
+            FinalityCurve = percentLate == 0 ? [new(0, 10), new(100, 20)] : [new(0, 10), new(100 - percentLate, 200), new(100, 400)],
+            Thresholds = [new ThresholdOutcome(limit.Expression, 300, Passed: percentLate == 0, Undecided: false)],
         };
 
-        Assert.Equal(outcome, SteadyState.Judge(Experiment, Steady with { Steadiness = series }, 0.002).Outcome);
+        SteadyVerdict verdict = SteadyState.Judge(
+            Experiment with { Thresholds = [limit] }, soFar, new ProbeLength(Seconds(2), Seconds(1), Seconds(36), Seconds(60)));
+
+        Assert.Equal((outcome, isDoubtful), (verdict.Outcome, verdict.IsDoubtful));
+    }
+
+    [Theory]
+    [InlineData(true, SteadyOutcome.Sustained)]
+    [InlineData(false, SteadyOutcome.Overloaded)]
+    public void Transactions_without_an_answer_count_only_when_the_run_is_over(bool goesOn, SteadyOutcome outcome) => Assert.Equal(
+        outcome, Judge(Steady with { Partial = goesOn, Finality = Steady.Finality with { Count = 8_900, Unfinished = 100 } }).Outcome);
+
+    [Fact]
+    public void A_store_that_cannot_merge_the_load_fails_it_although_the_run_shows_nothing()
+    {
+        ExperimentDefinition merging = SampleRun.Network(0, "warmup=2s", "duration=9s", "workload.stages=[{ rate: 1000/s, for: rest }]",
+            "storage={ engine: rocksdb, compression: none, writeAmplification: 11, mergeThreads: 1 }",
+            "costs={ base: free, stateBytesPerTransaction: 1KB, storeMergePerByte: 200ns }");
+
+        SteadyVerdict verdict = SteadyState.Judge(merging, Steady);
+
+        Assert.Equal((SteadyOutcome.Filling, false), (verdict.Outcome, verdict.IsDoubtful));
+        Assert.InRange(verdict.KeptUpTps!.Value, 450, 550);
     }
 
     [Fact]
-    public void A_stopped_run_is_not_sustained() => Assert.Equal(SteadyOutcome.Overloaded, Judge(Steady with { Partial = true }).Outcome);
+    public void A_load_above_another_ceiling_passes_only_in_the_longest_window()
+    {
+        SteadyVerdict verdict = SteadyState.Judge(Experiment with { Costs = Experiment.Costs with { ApplyPerTransactionNs = 2e6 } }, Steady);
+
+        Assert.Equal((SteadyOutcome.Sustained, true), (verdict.Outcome, verdict.IsDoubtful));
+    }
+
+    private static Duration Seconds(double seconds) => Duration.FromSeconds(seconds);
 
     private static SteadyVerdict Judge(RunResult result) => SteadyState.Judge(Experiment, result);
 

@@ -37,7 +37,7 @@ public class CapacityTextTests
         ScenarioCapacity without = SampleStudies.Troubled.Scenarios[2] with { FallbackReason = "a short run carried no load" };
         CapacityStudy study = SampleStudies.Troubled with { Scenarios = [without] };
 
-        Assert.Contains("  wavering got the thorough search, because a short run carried no load.", Details(study));
+        Assert.Contains("  wavering has no knee, because a short run carried no load.", Details(study));
         Assert.Null(CapacityDocument.Build(study)["scenarios"]![0]!["kneeMethod"]);
     }
 

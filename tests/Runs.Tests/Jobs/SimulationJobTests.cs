@@ -2,6 +2,7 @@ using Aurigraph.Capacity.SteadyStates;
 using Aurigraph.Measurement;
 using Aurigraph.Runs.Jobs;
 using Aurigraph.Scenarios;
+using Aurigraph.Units;
 
 namespace Aurigraph.Runs.Tests.Jobs;
 
@@ -10,14 +11,13 @@ public sealed class SimulationJobTests
     [Theory]
     [InlineData(50, false)]
     [InlineData(200, true)]
-    [Trait("Category", "slow")]
-    public void A_job_stops_early_only_if_the_whole_run_fails(int rate, bool isHopeless)
+    public void A_probe_ends_as_soon_as_its_verdict_is_clear_and_agrees_with_the_whole_run(int rate, bool fails)
     {
         var job = new SimulationJob(ScenarioReader.ReadText($$"""
             schema: aurigraph.sim/1
             name: hundred-a-second
             warmup: 2s
-            duration: 4s
+            duration: 30s
             deployment: { containers: [ { role: validator, count: 3, cores: 2, memory: 2GB }, { role: business, cores: 2, memory: 2GB } ] }
             storage: { engine: memory }
             costs: { base: free, applyPerTransaction: 10ms }
@@ -26,10 +26,13 @@ public sealed class SimulationJobTests
             """, "hundred-a-second.yaml", []).Experiment!);
 
         RunResult whole = job.Run(CancellationToken.None);
-        RunResult watched = JobJson.Read<SimulationJob>(JobJson.Write(job with { End = EarlyEnd.Hopeless })).Run(CancellationToken.None);
+        var length = new ProbeLength(Duration.FromSeconds(2), Duration.FromSeconds(1), Duration.FromSeconds(10), Duration.FromSeconds(30));
+        RunResult watched = JobJson.Read<SimulationJob>(JobJson.Write(job with { End = new EarlyEnd(length) })).Run(CancellationToken.None);
 
-        Assert.Equal((isHopeless, isHopeless), (!whole.Thresholds[0].Passed, watched.Partial));
-        Assert.Equal(isHopeless ? 3 : whole.Wall.VirtualSeconds, watched.Wall.VirtualSeconds);
+        Assert.Equal((fails, fails), (!whole.Thresholds[0].Passed, watched.Partial));
+        Assert.InRange(watched.Steadiness!.WindowSeconds!.Value, fails ? 1 : 10, fails ? 2 : 15);
+        Assert.Equal(whole.Steadiness!.Final.Take(watched.Steadiness.Final.Count), watched.Steadiness.Final);
+        Assert.Equal(fails, watched.Finality.Unfinished > 0);
         Assert.Empty(watched.Safety.Violations);
     }
 }

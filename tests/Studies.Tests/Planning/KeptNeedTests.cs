@@ -2,6 +2,7 @@ using Aurigraph.Capacity.Ceilings;
 using Aurigraph.Capacity.Orders;
 using Aurigraph.Capacity.Planning;
 using Aurigraph.Capacity.Search;
+using Aurigraph.Capacity.SteadyStates;
 using Aurigraph.Capacity.Study;
 using Aurigraph.Experiment;
 using Aurigraph.Reports.Planning;
@@ -93,8 +94,9 @@ public sealed class KeptNeedTests
         Assert.Equal(1 - (-Math.Log(0.99) / 0.03), LatencyFloor.Of(Load(Plain, Netting).Experiment, 1_000).Finality(0.99), 3);
 
     [Fact]
-    public void The_trial_of_a_design_covers_whole_periods_of_its_bursts() => Assert.Equal(Duration.FromSeconds(22),
-        DesignTrial.FirstWindow(Load(Plain, "workload.arrival={burst: {factor: 5, on: 2s, off: 20s}}").Experiment, 1_000));
+    public void Even_a_rough_probe_covers_whole_periods_of_its_bursts() => Assert.Equal(Duration.FromSeconds(22),
+        ProbeLength.Of(Load(Plain, "workload.arrival={burst: {factor: 5, on: 2s, off: 20s}}").Experiment, new PlanTarget(1_000, []),
+            ProbeCare.Rough).Least);
 
     [Theory]
     [InlineData("3s", "5s", 20)]

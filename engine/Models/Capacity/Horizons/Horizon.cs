@@ -151,7 +151,7 @@ public static class Horizon
     private static HorizonEnd? Outgrown(ExperimentDefinition experiment, AgedKnees knees)
     {
         double tps = Math.Min(experiment.Workload.PeakRate, knees.Young);
-        if (knees.Old * Search.FirstKneeSearch.Resolution >= knees.Young)
+        if (knees.Old * Search.KneeSearch.UsualResolution >= knees.Young)
             return null;
         var ageing = new Ageing(experiment, tps);
         Func<double, double> highest = ageing.Highest(knees);

@@ -1,6 +1,5 @@
 using Aurigraph.Capacity.Horizons;
 using Aurigraph.Capacity.Search;
-using Aurigraph.Capacity.SteadyStates;
 using Aurigraph.Experiment;
 using Aurigraph.Measurement;
 using Aurigraph.Units;
@@ -16,17 +15,11 @@ namespace Aurigraph.Capacity.Planning;
 public sealed record DesignTrial(
     ExperimentDefinition Experiment, RunResult Result, HorizonVerdict? Horizon, IReadOnlyList<LossTrial> Losses, string? Failure)
 {
-    /// <summary>Time under load before a window.</summary>
+    /// <summary>Time under load before a fault, or before the window of a written design.</summary>
     public static readonly Duration Warmup = Duration.FromSeconds(2);
 
-    /// <summary>The window of a first run.</summary>
+    /// <summary>The shortest window after a fault.</summary>
     internal static readonly Duration Window = Duration.FromSeconds(5);
-
-    /// <summary>A backlog that grows by less than this share of the load need not have settled.</summary>
-    internal const double Slack = 0.002;
-
-    /// <summary>A guess: a window lacks at most this share of its commits by chance, which is a stall of 200 ms at its end.</summary>
-    private const double ChanceShortfallMax = 0.04;
 
     /// <summary>Whether the design reaches the target.</summary>
     public bool IsConfirmed => Failure is null;
@@ -71,16 +64,9 @@ public sealed record DesignTrial(
     /// <summary>The first part of <see cref="RunAsync"/>: the run without faults.</summary>
     public static async Task<DesignTrial> WholeAsync(IProbeRunner runner, ExperimentDefinition design, PlanTarget target, PlanRules rules)
     {
-        CancellationToken cancellation = rules.Deadline;
-        var steady = new SteadyRunner(runner, EarlyEnd.Hopeless);
-        Task<SteadyRun> Run(Duration warmup, Duration window) =>
-            steady.RunAsync(design, target.Tps, design.Seed, warmup, window, target.Thresholds(window), cancellation);
-        Duration first = LoadPeriods.WholeCycles(design, Duration.Max(FirstWindow(design, target.Tps), target.WindowForLongCalls(design)));
-        SteadyRun run = await Run(Warmup, first).ConfigureAwait(false);
-        if (SteadyState.Judge(run.Experiment, run.Result, Slack) is { IsDoubtful: true } or { Outcome: SteadyOutcome.Unsettled }
-            || MayFailByChance(run.Experiment, run.Result))
-            run = await Run(Warmup * 2L, LoadPeriods.WholeCycles(design, first + (Window * 2L))).ConfigureAwait(false);
-        string? failure = FailureOf(run.Experiment, run.Result) ?? RareCalls.HiddenFailure(design, run.Result, target);
+        (Study.Probe probe, SteadyRun run) = await new LoadProbe(runner, target.ServiceLevel)
+            .RunAsync(design, target.Tps, design.Seed, rules.Deadline).ConfigureAwait(false);
+        string? failure = probe.IsSustained ? null : probe.Reason;
         HorizonVerdict? horizon = failure is not null ? null
             : Horizons.Horizon.Judge(
                 run.Experiment, run.Result, rules.Horizon ?? Horizons.Horizon.DefaultFor(design), knees: null, rules.AddedRecordsAtStart);
@@ -117,33 +103,5 @@ public sealed record DesignTrial(
         string? failed = await new RestartTrial(runner, target.Conditions, Experiment, highest, Result)
             .FailureAsync(target.Tps, cancellation).ConfigureAwait(false);
         return failed is null ? this : this with { Failure = $"it does not recover from a restart of its leader ({failed} fails)" };
-    }
-
-    /// <summary>A run that is shorter than the interval of whole checkpoints would write none. Checkpoints of changes that outlast their
-    /// interval grow, and large write buffers hide for a while that they never catch up, so the run has time to fill them twice.</summary>
-    internal static Duration FirstWindow(ExperimentDefinition design, double tps)
-    {
-        Duration interval = StoreModel.CheckpointInterval;
-        double filling = design.Deployment.Containers.Select(c => StoreModel.Of(design, c))
-            .Where(store => store.HasStore && store.CheckpointNs(design.Costs.Node, tps * interval.Seconds) > interval.Nanoseconds)
-            .Select(store => 2 * store.CheckpointTransactionsMax / tps).DefaultIfEmpty().Max();
-        double seconds = Math.Max(2 * filling, design.Storage.CheckpointInterval?.Seconds ?? 0);
-        return LoadPeriods.Whole(design.Workload, Duration.FromSeconds(Math.Clamp(Math.Ceiling(seconds), Window.Seconds, 60)));
-    }
-
-    internal static string? FailureOf(ExperimentDefinition experiment, RunResult result) =>
-        result.Containers.FirstOrDefault(c => c.MemoryKills > 0) is { } killed ? $"{killed.Id} ran out of memory"
-        : SteadyState.Judge(experiment, result, Slack) is { Outcome: not SteadyOutcome.Sustained } verdict ? verdict.Reason : null;
-
-    /// <summary>Whether a run fails only by what a longer window decides. One short window in twenty shows a trend by chance, and one
-    /// that ends during a checkpoint lacks its last commits.</summary>
-    internal static bool MayFailByChance(ExperimentDefinition experiment, RunResult result)
-    {
-        SteadyVerdict verdict = SteadyState.Judge(experiment, result, Slack);
-        bool isNearlyCarried = result.Throughput.CommittedTps >= (1 - ChanceShortfallMax) * result.Throughput.OfferedTps;
-        bool meetsOtherLimits = experiment.Thresholds.Zip(result.Thresholds)
-            .All(limit => limit.Second.Passed || limit.First.Metric == PlanTarget.RateMetric);
-        return verdict.Outcome != SteadyOutcome.Sustained && isNearlyCarried && meetsOtherLimits
-            && verdict is { IsDoubtful: true } or { IsTrendOfBacklog: true } or { Outcome: SteadyOutcome.MissesServiceLevel };
     }
 }

@@ -1,4 +1,5 @@
 using Aurigraph.Capacity.Search;
+using Aurigraph.Capacity.SteadyStates;
 using Aurigraph.Experiment;
 using Aurigraph.Experiment.Faults;
 using Aurigraph.Measurement;
@@ -16,7 +17,7 @@ internal sealed class LossRuns(IProbeRunner runner, SteadyRun whole, PlanTarget 
 {
     private const ulong SlowRecoverySeeds = 4;
 
-    /// <summary>A second run has this many times the recovery or the window of the first.</summary>
+    /// <summary>A second run has this many times the recovery of the first, and a doubtful window grows by the same factor.</summary>
     private const long Longer = 3;
 
     private readonly Duration _recovery =
@@ -47,12 +48,7 @@ internal sealed class LossRuns(IProbeRunner runner, SteadyRun whole, PlanTarget 
     }
 
     private Task<LossTrial[]> LoseAllAsync(IEnumerable<string> victims, Duration recovery, ulong seedOffset) =>
-        Task.WhenAll(victims.Select(async victim =>
-        {
-            LossTrial trial = await LoseAsync(victim, recovery, DesignTrial.Window, seedOffset).ConfigureAwait(false);
-            return trial.MayFailByChance
-                ? await LoseAsync(victim, recovery, DesignTrial.Window * Longer, seedOffset).ConfigureAwait(false) : trial;
-        }));
+        Task.WhenAll(victims.Select(victim => LoseAsync(victim, recovery, seedOffset)));
 
     /// <summary>Whether a unit has a gateway or a node that admits transactions. The others get its clients only once they miss
     /// it.</summary>
@@ -61,25 +57,24 @@ internal sealed class LossRuns(IProbeRunner runner, SteadyRun whole, PlanTarget 
         || Tolerance.Units(whole.Experiment, unit)
             .Any(lost => lost.Key == victim && lost.Any(node => node.Role == whole.Experiment.Workload.SubmitTo));
 
-    private async Task<LossTrial> LoseAsync(string victim, Duration recovery, Duration window, ulong seedOffset)
+    private async Task<LossTrial> LoseAsync(string victim, Duration recovery, ulong seedOffset)
     {
         ExperimentDefinition design = whole.Experiment;
-        window = LoadPeriods.Whole(design.Workload, window);
+        Duration window = LoadPeriods.Whole(design.Workload, DesignTrial.Window);
+        var length = new ProbeLength(DesignTrial.Warmup, window, window, window * Longer) { Period = LoadPeriods.Of(design.Workload) };
         if (design.Workload.FailsOver && Admits(victim))
             recovery += GatewayChecks.FailoverDelay * design.Live.Slowdown;
         ExperimentDefinition experiment =
-            SteadyLoad.At(design, target.Tps, design.Seed + seedOffset, whole.Quiet, DesignTrial.Warmup, recovery + window) with
+            SteadyLoad.At(design, target.Tps, design.Seed + seedOffset, whole.Quiet, DesignTrial.Warmup, recovery + length.Most) with
             {
                 Warmup = _lostAt + recovery,
-                Duration = window,
+                Duration = length.Most,
                 Faults = [new CrashFault(_lostAt, victim, null, null, null)],
-                Thresholds = target.Thresholds(window),
+                Thresholds = target.ServiceLevel,
             };
-        RunResult result = await runner.RunAsync(experiment, cancellation).ConfigureAwait(false);
+        RunResult result = await runner.RunAsync(experiment, new EarlyEnd(length), cancellation).ConfigureAwait(false);
         double gap = result.Standstills.Where(s => s.EndMs > _lostAt.Milliseconds).Select(s => s.EndMs - s.StartMs).DefaultIfEmpty().Max();
-        return new LossTrial(victim, gap, recovery, result, DesignTrial.FailureOf(experiment, result))
-        {
-            MayFailByChance = DesignTrial.MayFailByChance(experiment, result),
-        };
+        SteadyVerdict verdict = SteadyState.Judge(experiment, result, length);
+        return new LossTrial(victim, gap, recovery, result, verdict.Outcome == SteadyOutcome.Sustained ? null : verdict.Reason);
     }
 }

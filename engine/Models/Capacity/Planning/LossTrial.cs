@@ -16,7 +16,4 @@ public sealed record LossTrial(string Lost, double GapMs, Duration Recovery, Run
 
     /// <summary>Transactions that were refused or never acknowledged, which clients must send again.</summary>
     public long Unanswered => Result.Throughput.Rejected + Result.Throughput.Abandoned;
-
-    /// <summary>Whether it failed only by what a longer window decides.</summary>
-    internal bool MayFailByChance { get; init; }
 }

@@ -11,8 +11,11 @@ namespace Aurigraph.Capacity.Planning;
 /// checks all conditions.</param>
 public sealed record PlanTarget(double Tps, IReadOnlyList<Threshold> Conditions)
 {
-    /// <summary>The metric by which <see cref="Thresholds"/> asks for the rate.</summary>
-    internal const string RateMetric = "committedTps";
+    private const string RateMetric = "committedTps";
+
+    /// <summary>The conditions, and that nothing is lost.</summary>
+    internal IReadOnlyList<Threshold> ServiceLevel =>
+        [.. Conditions.Prepend(new Threshold("lost == 0", "lost", "==", 0)).DistinctBy(t => t.Expression)];
 
     /// <summary>What a run at the target must show: nothing lost, the rate, and the conditions.</summary>
     /// <param name="window">Length of the window. Random arrivals may fall three standard deviations short in it.</param>
@@ -20,7 +23,7 @@ public sealed record PlanTarget(double Tps, IReadOnlyList<Threshold> Conditions)
     {
         double least = Math.Max(0, Math.Floor((Tps * LoadShares.CarriedByPlan) - (3 * Math.Sqrt(Tps / window.Seconds))));
         var carried = new Threshold(FormattableString.Invariant($"{RateMetric} >= {least:0}"), RateMetric, ">=", least);
-        return [.. Conditions.Prepend(carried).Prepend(new Threshold("lost == 0", "lost", "==", 0)).DistinctBy(t => t.Expression)];
+        return [.. ServiceLevel.Skip(1).Prepend(carried).Prepend(ServiceLevel[0]).DistinctBy(t => t.Expression)];
     }
 
     /// <summary>The window that shows what the rare and long calls of a design do; zero if that needs none.</summary>

@@ -1,4 +1,5 @@
 using Aurigraph.Capacity.Search;
+using Aurigraph.Capacity.SteadyStates;
 using Aurigraph.Capacity.Study;
 using Aurigraph.Experiment;
 using Aurigraph.Units;
@@ -103,8 +104,9 @@ public sealed class SettingsSearch(
             tried.Add(next.Id);
             if (read(next.Changes) is not { } experiment)
                 continue;
-            double first = best is null && lucky is null ? FirstShare * next.Score / TracePeak.Factor(experiment.Workload) : toBeat;
-            if (await KneeAsync(experiment, first, toBeat, next.CeilingTps, cancellation).ConfigureAwait(false) is not { } higher)
+            // A challenger usually loses, and one probe at the load to beat shows that.
+            double guess = best is null && lucky is null ? FirstShare * next.Score / TracePeak.Factor(experiment.Workload) : toBeat / 2;
+            if (await KneeAsync(experiment, guess, toBeat, next.CeilingTps, cancellation).ConfigureAwait(false) is not { } higher)
                 continue;
             (best, toBeat) = (new Winner(next, experiment, higher), Lead * higher);
             waiting = Challengers(space, peaks, next);
@@ -117,13 +119,11 @@ public sealed class SettingsSearch(
 
     /// <summary>The knee of a candidate, roughly; null if it is below the lowest load of interest.</summary>
     private async Task<double?> KneeAsync(
-        ExperimentDefinition candidate, double first, double lowest, double ceiling, CancellationToken cancellation)
+        ExperimentDefinition candidate, double guess, double lowest, double ceiling, CancellationToken cancellation)
     {
-        var probe = LoadProbe.Covering(runner, serviceLevel, DesignTrial.FirstWindow(candidate, ceiling));
-        var search = new KneeSearch(probe with { IsRough = true }, new ProbeLog());
-        KneeBracket bracket = await search.FindAsync(candidate, candidate.Seed, first, Lead, Resolution,
-            Math.Max(lowest, ceiling / 100), 2 * ceiling, cancellation).ConfigureAwait(false);
-        return bracket.Sustained;
+        var probe = new LoadProbe(runner, serviceLevel) { Care = ProbeCare.Rough };
+        var search = new KneeSearch(probe, new ProbeLog(), Resolution) { Lowest = Math.Max(lowest, ceiling / 100), Highest = 2 * ceiling };
+        return (await search.FindAsync(candidate, candidate.Seed, guess, cancellation).ConfigureAwait(false)).Bracket.Sustained;
     }
 
     /// <summary>The winner is the best of many runs with one seed, so it may owe something to luck.</summary>
@@ -136,7 +136,7 @@ public sealed class SettingsSearch(
     }
 
     /// <summary>The judge of a winner, and the knee that it has found so far.</summary>
-    private sealed record Confirmed(DesignJudge Judge, FirstKnee Knee)
+    private sealed record Confirmed(DesignJudge Judge, FoundKnee Knee)
     {
         public double Tps => Knee.Bracket.Sustained ?? 0;
     }

@@ -1,3 +1,4 @@
+using Aurigraph.Capacity.SteadyStates;
 using Aurigraph.Experiment;
 using Aurigraph.Units;
 
@@ -19,7 +20,7 @@ public sealed record CapacitySettings(IReadOnlyList<Threshold> Conditions, int S
     /// <summary>Whether every knee is bisected. Otherwise knees are measured under a mild overload, and bisected only in doubt.</summary>
     public bool IsThorough { get; init; }
 
-    /// <summary>Whether each seed gets a search of its own. Otherwise a short overload shows how far its knee differs.</summary>
+    /// <summary>Whether each seed is searched as carefully as the first. Otherwise rough probes show how far its knee differs.</summary>
     public bool SearchesEachSeed { get; init; }
 
     /// <summary>Whether to search for other hardware if no scenario sustains the planned load.</summary>
@@ -31,6 +32,9 @@ public sealed record CapacitySettings(IReadOnlyList<Threshold> Conditions, int S
 
     /// <summary>How long a load must hold; null to look <see cref="Horizons.Horizon.DefaultFor"/> ahead and only warn.</summary>
     public Duration? Horizon { get; init; }
+
+    /// <summary>The care of the probes that find the knee of a design.</summary>
+    internal ProbeCare Care => IsThorough ? ProbeCare.Thorough : ProbeCare.Usual;
 
     /// <summary>The seed used for bisection: the scenario's own.</summary>
     public ulong FirstSeed(ExperimentDefinition scenario) => scenario.Seed;

@@ -1,7 +1,5 @@
 using Aurigraph.Capacity.Ceilings;
 using Aurigraph.Capacity.Claims;
-using Aurigraph.Capacity.Planning;
-using Aurigraph.Capacity.SteadyStates;
 using Aurigraph.Capacity.Study;
 using Aurigraph.Experiment;
 
@@ -11,9 +9,6 @@ namespace Aurigraph.Capacity.Search;
 /// below the claim are not simulated. For the others, a run at the claimed rate decides.</summary>
 public static class ClaimModeSearch
 {
-    /// <summary>A guess: no longer run sustains a load of which a short one commits less than this share.</summary>
-    private const double ClearShortfall = 0.9;
-
     /// <summary>Returns the steps up to the first one that reaches the claim.</summary>
     /// <param name="runner">Runs the probes.</param>
     /// <param name="settings">The service level.</param>
@@ -41,8 +36,8 @@ public static class ClaimModeSearch
                 steps.Add(new ClaimModeAnswer($"{step.Text} (by arithmetic, {CeilingLadder.Lowest(step.Experiment)!.Resource})", bound));
                 continue;
             }
-            Probe answer = await AskAsync(runner.For(ProbePurpose.Claims), settings, step.Experiment, claimed, cancellation)
-                .ConfigureAwait(false);
+            Probe answer = await new LoadProbe(runner.For(ProbePurpose.Claims), settings.Conditions)
+                .AskAsync(step.Experiment, claimed, settings.FirstSeed(step.Experiment), cancellation).ConfigureAwait(false);
             log.Add(step.Experiment, answer);
             steps.Add(answer.IsSustained
                 ? new ClaimModeAnswer($"{step.Text} (sustained in a run at the claimed rate)", claimed)
@@ -52,23 +47,5 @@ public static class ClaimModeSearch
                 break;
         }
         return steps;
-    }
-
-    /// <summary>Each step is another design, whose limit only a long run may show. So a short run can say no, but never yes.</summary>
-    private static async Task<Probe> AskAsync(
-        IProbeRunner runner, CapacitySettings settings, ExperimentDefinition step, double claimed, CancellationToken cancellation)
-    {
-        ulong seed = settings.FirstSeed(step);
-        if (!settings.IsThorough && step.Workload is { Burst: null, Trace: null, Retry: null })
-        {
-            var pace = ShortRuns.Of(step, 1e3 * LatencyFloor.Of(step, claimed).Finality(0.95));
-            Probe brief = (await new BriefProbe(runner, settings.Conditions, pace).AskAsync(step, claimed, seed, cancellation)
-                .ConfigureAwait(false)).Probe;
-            if (brief.Outcome == SteadyOutcome.Overloaded && brief.CommittedTps < ClearShortfall * claimed)
-                return brief;
-        }
-        // The question is whether the claim holds, so finality need not have settled.
-        return await new LoadProbe(runner, settings.Conditions) { Slack = DesignTrial.Slack }.AskAsync(step, claimed, seed, cancellation)
-            .ConfigureAwait(false);
     }
 }

@@ -18,9 +18,7 @@ public sealed class DesignJudge(IProbeRunner runner, CapacitySettings settings, 
     private const double IdleShare = 0.01;
     private const double IdleRateMin = 2;
     private const double IdleRateMax = 1_000;
-
-    /// <summary>A guess: short runs may stand for longer ones if they found the knee within this factor.</summary>
-    private const double BriefErrorMax = 1.12;
+    private const double ThoroughResolution = 1.0075;
 
     /// <summary>A guess: a resource limits a knee that uses at least this share of it.</summary>
     private const double LimitingShareMin = 0.75;
@@ -85,26 +83,22 @@ public sealed class DesignJudge(IProbeRunner runner, CapacitySettings settings, 
     }
 
     /// <summary>The second step: the knee.</summary>
-    internal async Task<FirstKnee> HighestAsync(CancellationToken cancellation)
+    internal async Task<FoundKnee> HighestAsync(CancellationToken cancellation)
     {
-        ShortRuns? pace = settings.IsThorough ? null : ShortRuns.Of(design, await IdleFinalityMsAsync(cancellation).ConfigureAwait(false));
-        FirstKnee first = await FirstAsync(pace, cancellation).ConfigureAwait(false);
-        double knee = first.Bracket.Sustained ?? 0;
-        Estimate(knee);
-        bool isBriefRight = first.Brief <= knee * BriefErrorMax && knee <= first.Brief * BriefErrorMax;
-        return first with { TrustedPace = isBriefRight ? pace : null };
-    }
-
-    /// <summary>Finds the knee with runs of a given length; null to bisect.</summary>
-    internal Task<FirstKnee> FirstAsync(ShortRuns? pace, CancellationToken cancellation)
-    {
-        double highest = Math.Min(ScenarioSearch.RateMax, Bound * TracePeak.Factor(design.Workload) * 4);
-        var search = new FirstKneeSearch(runner.For(ProbePurpose.Knee), settings, design, log, Lowest, highest);
-        return pace is null ? search.BisectAsync(Guess, cancellation) : search.MeasureAsync(Guess, Ceilings, pace, cancellation);
+        var probe = new LoadProbe(runner.For(ProbePurpose.Knee), settings.Conditions) { Care = settings.Care };
+        var search = new KneeSearch(probe, log, settings.IsThorough ? ThoroughResolution : KneeSearch.UsualResolution)
+        {
+            IsThorough = settings.IsThorough,
+            Lowest = Lowest,
+            Highest = Math.Min(ScenarioSearch.RateMax, Bound * TracePeak.Factor(design.Workload) * 4),
+        };
+        FoundKnee first = await search.FindAsync(design, settings.FirstSeed(design), Guess, cancellation).ConfigureAwait(false);
+        Estimate(first.Bracket.Sustained ?? 0);
+        return first;
     }
 
     /// <summary>The third step: everything but the knee.</summary>
-    internal async Task<ScenarioCapacity> DescribeAsync(FirstKnee first, CancellationToken cancellation)
+    internal async Task<ScenarioCapacity> DescribeAsync(FoundKnee first, CancellationToken cancellation)
     {
         if (first.Bracket.Sustained is not { } knee)
         {
@@ -124,26 +118,23 @@ public sealed class DesignJudge(IProbeRunner runner, CapacitySettings settings, 
     }
 
     /// <summary>The probe at the lowest load above a knee that failed; null if another search made it.</summary>
-    internal Probe? Refused(FirstKnee first) => Probes.LastOrDefault(probe => probe.Rate == first.Bracket.Refused);
+    internal Probe? Refused(FoundKnee first) => Probes.LastOrDefault(probe => probe.Rate == first.Bracket.Refused);
 
     private static string Text(FormattableString text) => text.ToString(CultureInfo.InvariantCulture);
 
-    private async Task<double> IdleFinalityMsAsync(CancellationToken cancellation) => Expected is { } tps
-        ? 1e3 * LatencyFloor.Of(design, tps).Finality(0.95) : (await IdleAsync(cancellation).ConfigureAwait(false))!.Finality.P95 ?? 0;
-
-    /// <summary>Only a whole probe may say that a design carries no load.</summary>
+    /// <summary>A rough probe may not say that a design carries no load.</summary>
     private async Task<Probe> AskIdleAsync(CancellationToken cancellation)
     {
-        (IProbeRunner idle, ulong seed) = (runner.For(ProbePurpose.Idle), settings.FirstSeed(design));
-        Probe? answer = settings.IsThorough ? null : await LoadProbe.Glance(idle, settings.Conditions, ShortRuns.Of(design, 0))
-            .AskAsync(design, Lowest, seed, cancellation).ConfigureAwait(false);
-        if (answer is not { IsSustained: true })
-            answer = await new LoadProbe(idle, settings.Conditions).AskAsync(design, Lowest, seed, cancellation).ConfigureAwait(false);
+        var probe = new LoadProbe(runner.For(ProbePurpose.Idle), settings.Conditions);
+        ulong seed = settings.FirstSeed(design);
+        Probe answer = await (probe with { Care = ProbeCare.Rough }).AskAsync(design, Lowest, seed, cancellation).ConfigureAwait(false);
+        if (!answer.IsSustained)
+            answer = await probe.AskAsync(design, Lowest, seed, cancellation).ConfigureAwait(false);
         log.Add(design, answer);
         return answer;
     }
 
-    private async Task<ScenarioCapacity> AtKneeAsync(FirstKnee first, double knee, CancellationToken cancellation)
+    private async Task<ScenarioCapacity> AtKneeAsync(FoundKnee first, double knee, CancellationToken cancellation)
     {
         IProbeRunner loads = runner.For(ProbePurpose.Load);
         var points = new LoadPoints(loads, settings, design, log, first);

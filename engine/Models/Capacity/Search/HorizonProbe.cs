@@ -1,5 +1,6 @@
 using Aurigraph.Capacity.Ceilings;
 using Aurigraph.Capacity.Horizons;
+using Aurigraph.Capacity.SteadyStates;
 using Aurigraph.Capacity.Study;
 using Aurigraph.Experiment;
 using Aurigraph.Units;
@@ -19,17 +20,18 @@ internal static class HorizonProbe
     /// <param name="cancellation">Cancels the probe.</param>
     /// <returns>The verdict, and the highest load against the age; that is null unless the state grows.</returns>
     public static async Task<(HorizonVerdict Verdict, CapacityCurve? ByAge)> JudgeAsync(
-        IProbeRunner runner, CapacitySettings settings, ExperimentDefinition scenario, FirstKnee first, CancellationToken cancellation)
+        IProbeRunner runner, CapacitySettings settings, ExperimentDefinition scenario, FoundKnee first, CancellationToken cancellation)
     {
         (SteadyRun judged, double highest) = (first.Run!, first.Bracket.Sustained!.Value);
         double planned = scenario.Workload.PeakRate > 0 ? Math.Min(scenario.Workload.PeakRate, highest) : highest;
         // Disks fill at the mean rate of a trace, whereas the highest run has its worst stretch.
         if (planned < highest || scenario.Workload.Trace is not null)
         {
-            LoadProbe probe =
-                first.TrustedPace is { } pace ? LoadProbe.Short(runner, settings.Conditions, pace) : new(runner, settings.Conditions);
-            await (probe with { Sustained = run => judged = run })
-                .AskAsync(TracePeak.Even(scenario), planned, settings.FirstSeed(scenario), cancellation).ConfigureAwait(false);
+            // Below the knee, a run needs time to show what grows, but few transactions.
+            ProbeCare care = settings.IsThorough ? settings.Care : settings.Care with { Transactions = ProbeCare.Rough.Transactions };
+            (Probe probe, SteadyRun run) = await new LoadProbe(runner, settings.Conditions) { Care = care }
+                .RunAsync(TracePeak.Even(scenario), planned, settings.FirstSeed(scenario), cancellation).ConfigureAwait(false);
+            judged = probe.IsSustained ? run : judged;
         }
         Duration horizon = settings.Horizon ?? Horizon.DefaultFor(judged.Experiment);
         ExperimentDefinition steady = MeanLoad.For(judged.Experiment, planned, scenario);

@@ -15,8 +15,7 @@ public interface IProbeRunner
     /// <exception cref="OperationCanceledException">The run was cancelled.</exception>
     Task<RunResult> RunAsync(ExperimentDefinition experiment, CancellationToken cancellation);
 
-    /// <summary>Runs an experiment, but may stop with a partial result as soon as <see cref="RunWatch"/> allows it. Runs to the end by
-    /// default.</summary>
+    /// <summary>Runs an experiment, but may stop as soon as it has shown what it must. Runs to the end by default.</summary>
     /// <param name="experiment">An experiment with a steady load.</param>
     /// <param name="end">What the run must show.</param>
     /// <param name="cancellation">Cancels the run.</param>

@@ -4,99 +4,107 @@ using Aurigraph.Experiment;
 
 namespace Aurigraph.Capacity.Search;
 
-/// <summary>Finds the highest sustained rate of a scenario: first one rate that is sustained and one that is not, then bisection between
-/// them. An overloaded network commits about as much as it can sustain, so the rates around that throughput are tried first.</summary>
+/// <summary>Finds the knee of a design: the highest load that it sustains. Every simulated capacity of a study comes from this search.
+/// <para>A <see cref="LoadProbe"/> simulates one load until <see cref="SteadyState"/> can say whether it is sustained. The search keeps
+/// the highest load that has passed and the lowest that has failed. It ends when they are close, and the knee is the load that
+/// passed.</para>
+/// <para>An overloaded network usually keeps up with about as much as it can sustain, and an overload shows within seconds. So the search
+/// begins a little above its guess. If that load fails, it tries one just below the throughput that it saw, which makes two probes in the
+/// usual case. A heavy overload is first repeated as a mild one, because throughput may have collapsed under it.</para>
+/// <para>If a failure shows no throughput, or the throughput has proved misleading, the search steps away until one load has passed and
+/// one has failed. It then bisects between them on a logarithmic scale.</para></summary>
 /// <param name="probe">Tests one rate.</param>
 /// <param name="log">Records every probe.</param>
-public sealed class KneeSearch(LoadProbe probe, ProbeLog log)
+/// <param name="resolution">The factor within which the knee is found; above 1.</param>
+public sealed class KneeSearch(LoadProbe probe, ProbeLog log, double resolution)
 {
+    /// <summary>The resolution of a knee that a study states, unless it is thorough. Seeds differ by about this much.</summary>
+    public const double UsualResolution = 1.03;
+
     private const int ProbesMax = 40;
-    private const double RoundedOff = 0.002;
 
-    /// <summary>Throughput misleads if it collapses under overload, or if the service level fails long before. So it chooses only a few
-    /// probes.</summary>
-    private const int AimedMax = 3;
+    /// <summary>The most probes that follow a throughput. One that misleads would otherwise creep towards the knee.</summary>
+    private const int AimedMax = 4;
 
-    /// <summary>A throughput below this share of the load may have collapsed. A milder overload then tells more.</summary>
-    private const double CommittedShareMin = 0.75;
+    /// <summary>Rates are rounded to four digits, so two that differ by the resolution may seem this factor further apart.</summary>
+    private const double RoundedOff = 1.002;
 
-    /// <summary>A rate that is already known not to be sustained, transactions per second; null if there is none.</summary>
-    public double? Refused { get; init; }
+    /// <summary>The factor from a throughput to an overload that shows quickly. Up to its square, an overload counts as mild.</summary>
+    private readonly double _overload = Math.Clamp(resolution * resolution, 1.06, 1.12);
 
-    /// <summary>Moves away from a guess until the knee is bracketed, then bisects on a logarithmic scale.</summary>
-    /// <param name="scenario">The scenario with the costs to use.</param>
+    /// <summary>Whether a load within the resolution must fail. Otherwise the throughput of a mild overload may stand for one.</summary>
+    public bool IsThorough { get; init; }
+
+    /// <summary>The lowest rate to try, transactions per second. If it is not sustained, there is no knee.</summary>
+    public double Lowest { get; init; } = 1;
+
+    /// <summary>The highest rate to try, transactions per second.</summary>
+    public double Highest { get; init; } = ScenarioSearch.RateMax;
+
+    /// <summary>Searches near a guess.</summary>
+    /// <param name="design">The design with the costs to use.</param>
     /// <param name="seed">Seed of the runs.</param>
-    /// <param name="guess">The first rate to try, transactions per second, positive.</param>
-    /// <param name="step">Factor of the first two steps away from the guess, above 1. It is squared for each further step.</param>
-    /// <param name="resolution">The search ends when the two rates differ by at most this factor, above 1.</param>
-    /// <param name="lowest">The lowest rate to try. If it is not sustained, there is no knee.</param>
-    /// <param name="highest">The highest rate to try.</param>
+    /// <param name="guess">The expected knee, transactions per second, positive.</param>
     /// <param name="cancellation">Cancels the search.</param>
-    public async Task<KneeBracket> FindAsync(ExperimentDefinition scenario, ulong seed, double guess, double step, double resolution,
-        double lowest, double highest, CancellationToken cancellation)
+    public async Task<FoundKnee> FindAsync(ExperimentDefinition design, ulong seed, double guess, CancellationToken cancellation)
     {
-        double? sustained = null;
-        double? refused = Refused;
-        double? throughput = null;
-        (int aimed, int steps) = (0, 0);
-        double rate = Math.Clamp(guess, lowest, highest);
-        for (int i = 0; i < ProbesMax; i++)
+        (SteadyRun? passing, double? passed, Probe? failed) = (null, null, null);
+        (double rate, double step, int aimed) = (guess * _overload, _overload, 0);
+        for (int probes = 0; probes < ProbesMax && !IsDone(passed, failed); probes++)
         {
-            rate = SteadyLoad.Rounded(rate);
-            Probe answer = await probe.AskAsync(scenario, rate, seed, cancellation).ConfigureAwait(false);
-            log.Add(scenario, answer);
+            rate = SteadyLoad.Rounded(Math.Clamp(rate, Lowest, Math.Max(Lowest, Highest)));
+            (Probe answer, SteadyRun run) = await probe.RunAsync(design, rate, seed, cancellation).ConfigureAwait(false);
+            log.Add(design, answer);
             if (answer.IsSustained)
-                sustained = rate;
+                (passed, passing) = (rate, run);
             else
-                refused = rate;
-            if (answer.Outcome == SteadyOutcome.Overloaded)
-                throughput = answer.CommittedTps >= CommittedShareMin * rate ? answer.CommittedTps : null;
-            if (refused <= sustained * resolution * (1 + RoundedOff) || sustained >= SteadyLoad.Rounded(highest)
-                || refused <= SteadyLoad.Rounded(lowest))
-                break;
-            if (aimed < AimedMax && Aim(new KneeBracket(sustained, refused), throughput, resolution) is { } aim)
-            {
-                (rate, step) = (aim, Math.Min(step, Math.Pow(resolution, 4)));
-                aimed++;
-            }
-            else if (sustained is { } low && refused is { } high)
-            {
+                failed = answer;
+
+            if (aimed < AimedMax && Aim(passed, failed) is { } aim)
+                (rate, aimed) = (aim, aimed + 1);
+            else if (passed is { } low && failed is { Rate: var high })
                 rate = Math.Sqrt(low * high);
-            }
             else
-            {
-                // Under heavy overload, go at least half of the way down to what was committed.
-                double half = answer is { Outcome: SteadyOutcome.Overloaded, CommittedTps: > 0 }
-                    ? Math.Sqrt(rate / answer.CommittedTps) : 1;
-                rate = answer.IsSustained ? rate * step : rate / Math.Max(step, half);
-                step *= ++steps > 1 ? step : 1;
-            }
-            rate = Math.Clamp(rate, lowest, highest);
+                (rate, step) = (answer.IsSustained ? rate * step : rate / step, step * step);
         }
-        return new KneeBracket(sustained, refused);
+        var bracket = new KneeBracket(passed, failed?.Rate) { Measured = Measured(passed, failed) };
+        bool hasFallenBack = bracket.Measured is null && !IsThorough;
+        return new FoundKnee(bracket) { Run = passing, FallbackReason = hasFallenBack ? WhyBisected(passed, failed) : null };
     }
 
-    /// <summary>The next rate if the knee is at the throughput under overload: just below it, and then one resolution higher.</summary>
-    /// <returns>Null if that throughput is unknown or has proved too low, or if one bisection ends the search.</returns>
-    private static double? Aim(KneeBracket known, double? throughput, double resolution)
+    private static string WhyBisected(double? passed, Probe? failed) => (passed, failed?.Outcome) switch
     {
-        if (throughput is not { } knee || known.Refused is not { } refused
-            || refused <= known.Sustained * resolution * resolution || known.Sustained > knee * resolution * resolution)
+        (null, _) => "no load passed",
+        (_, null) => "no load overloaded it",
+        (_, SteadyOutcome.MissesServiceLevel) => "it misses the service level before it is overloaded",
+        (_, SteadyOutcome.Filling) => "something fills up before it is overloaded",
+        (_, SteadyOutcome.Unsettled) => "its backlog does not settle near the knee",
+        _ => "its throughput collapses under overload",
+    };
+
+    private bool IsDone(double? passed, Probe? failed) =>
+        failed?.Rate <= passed * resolution * RoundedOff || Measured(passed, failed) is not null
+        || passed >= SteadyLoad.Rounded(Highest) || failed?.Rate <= SteadyLoad.Rounded(Lowest);
+
+    /// <summary>The throughput of a mild overload, if a load within the resolution of it has passed; otherwise null.</summary>
+    private double? Measured(double? passed, Probe? failed) =>
+        !IsThorough && Throughput(passed, failed) is { } throughput && IsMild(failed!, throughput) && passed * resolution >= throughput
+            ? SteadyLoad.Rounded(Math.Max(throughput, passed!.Value)) : null;
+
+    /// <summary>The next rate that the throughput under overload suggests; null if it suggests none.</summary>
+    private double? Aim(double? passed, Probe? failed)
+    {
+        if (Throughput(passed, failed) is not { } throughput)
             return null;
-        return Math.Max(Math.Min(knee / Math.Sqrt(resolution), refused / resolution), (known.Sustained ?? 0) * resolution);
+        // At the throughput itself, a queue never settles.
+        double aim = !IsMild(failed!, throughput) ? Math.Max(throughput * _overload, failed!.Rate / 4)
+            : passed * resolution >= throughput ? passed!.Value * resolution : throughput / Math.Cbrt(resolution);
+        return aim > (passed ?? 0) && aim < failed!.Rate ? aim : null;
     }
-}
 
-/// <summary>The two rates between which a knee lies.</summary>
-/// <param name="Sustained">The highest sustained rate; null when no rate was sustained.</param>
-/// <param name="Refused">The lowest rate that was not sustained; null when all were.</param>
-public sealed record KneeBracket(double? Sustained, double? Refused)
-{
-    /// <summary>The throughput of a mild overload, transactions per second; null if the knee was only bracketed.</summary>
-    public double? Measured { get; init; }
+    /// <summary>What the lowest load that failed was kept up with; null if that is unknown, or a clearly higher load has passed.</summary>
+    private double? Throughput(double? passed, Probe? failed) =>
+        failed is { KeptUpTps: { } keptUp } && !(passed > keptUp * resolution) ? Math.Min(keptUp, failed.Rate) : null;
 
-    /// <summary>The best estimate: what was measured, or else the geometric mean of both rates, or the sustained one if only that is
-    /// known; 0 when nothing was sustained.</summary>
-    public double Middle =>
-        Measured ?? SteadyLoad.Rounded(this is { Sustained: { } low, Refused: { } high } ? Math.Sqrt(low * high) : Sustained ?? 0);
+    private bool IsMild(Probe overload, double throughput) => overload.Rate <= throughput * _overload * _overload;
 }

@@ -10,12 +10,9 @@ namespace Aurigraph.Capacity.Search;
 /// resources are both full, more of only one helps little. Therefore each candidate is enlarged in turn, and those that move the knee are
 /// the bottleneck. If none does, candidates are enlarged together.
 /// </summary>
-/// <param name="kneeOf">Finds the knee of a changed scenario, starting from a guess, to within a few percent.</param>
-internal sealed class LimitProof(Func<ExperimentDefinition, double, Task<KneeBracket>> kneeOf)
+/// <param name="kneeOf">Finds the knee of a changed scenario to within a few percent.</param>
+internal sealed class LimitProof(Func<ExperimentDefinition, Task<KneeBracket>> kneeOf)
 {
-    /// <summary>The relative rise of the knee that makes a resource a bottleneck, if it grows by exactly a quarter.</summary>
-    public const double DecisiveGain = GainMin * (RelaxationFactor - 1);
-
     private const double RelaxationFactor = 1.25;
 
     /// <summary>An enlarged resource moves the knee if the knee rises by at least this share of the added amount. Smaller changes are below
@@ -57,7 +54,7 @@ internal sealed class LimitProof(Func<ExperimentDefinition, double, Task<KneeBra
     {
         ExperimentDefinition relaxed = LimitCandidates.Relaxed(scenario, ceilings, RelaxationFactor);
         double factor = ceilings.Min(c => Relaxation.Achieved(scenario, c.Resource, RelaxationFactor));
-        double then = (await kneeOf(relaxed, knee).ConfigureAwait(false)).Middle;
+        double then = (await kneeOf(relaxed).ConfigureAwait(false)).Middle;
         return new RelaxedGain(ceilings, new RelaxationGain(string.Join(" + ", ceilings.Select(c => c.Resource)), factor, then,
             (then / knee) - 1));
     }

@@ -10,6 +10,9 @@ public static class LoadPeriods
     /// <summary>A guess: within this time, checkpoints meet nearly every part of a period.</summary>
     private static readonly Duration CycleMax = Duration.FromSeconds(60);
 
+    /// <summary>A period up to this long is run twice, which shows whether the first has left a backlog.</summary>
+    private static readonly Duration RepeatedMax = Duration.FromSeconds(15);
+
     /// <summary>Extends a window to whole periods; an even load has none.</summary>
     public static Duration Whole(Workload load, Duration window) => Of(load) is { } period ? RoundedUp(window, period) : window;
 
@@ -17,9 +20,12 @@ public static class LoadPeriods
     /// delays far more transactions if it meets a peak, so the window must hold such meetings as often as a long run does.</summary>
     internal static Duration WholeCycles(ExperimentDefinition design, Duration window)
     {
-        if (Of(design.Workload) is not { } period
-            || design.Storage is not { WritesWholeCheckpoints: true, CheckpointInterval: { } interval })
-            return Whole(design.Workload, window);
+        if (Of(design.Workload) is not { } period)
+            return window;
+        if (period <= RepeatedMax)
+            window = Duration.Max(window, period * 2L);
+        if (design.Storage is not { WritesWholeCheckpoints: true, CheckpointInterval: { } interval })
+            return RoundedUp(window, period);
         Duration cycle = period;
         while (cycle.Nanoseconds % interval.Nanoseconds != 0 && cycle + period <= CycleMax)
             cycle += period;

@@ -1,4 +1,5 @@
 using Aurigraph.Capacity.Horizons;
+using Aurigraph.Capacity.Planning;
 using Aurigraph.Capacity.SteadyStates;
 using Aurigraph.Capacity.Study;
 using Aurigraph.Experiment;
@@ -13,10 +14,10 @@ namespace Aurigraph.Capacity.Search;
 /// <param name="log">Records every probe.</param>
 /// <param name="first">Its knee; it has one.</param>
 internal sealed class LoadPoints(
-    IProbeRunner runner, CapacitySettings settings, ExperimentDefinition scenario, ProbeLog log, FirstKnee first)
+    IProbeRunner runner, CapacitySettings settings, ExperimentDefinition scenario, ProbeLog log, FoundKnee first)
 {
     private const double UsualShare = 0.7;
-    private const long UsualWindows = 2;
+    private static readonly Duration UsualWindowMin = Duration.FromSeconds(2);
     private static readonly double[] CurveShares = [0.25, 0.5, 0.85];
 
     private readonly ulong _seed = settings.FirstSeed(scenario);
@@ -28,11 +29,11 @@ internal sealed class LoadPoints(
     public async Task<(LoadPoint Point, double? GapMs)> AtSeventyPercentAsync(CancellationToken cancellation)
     {
         double rate = SteadyLoad.Rounded(_knee * UsualShare);
-        (Duration warmup, Duration window) = first.TrustedPace is { } pace ? (pace.Warmup, pace.Window(rate) * UsualWindows)
-            : (_sustained.Experiment.Warmup - _sustained.Quiet, _sustained.Experiment.Duration);
-        SteadyRun? brief = settings.IsThorough ? null : await RunAsync(rate, warmup, window, cancellation).ConfigureAwait(false);
+        var length = ProbeLength.Of(scenario, new PlanTarget(rate, settings.Conditions), first.CareNearby);
+        var window = Duration.Max(length.Least, UsualWindowMin);
+        SteadyRun? brief = settings.IsThorough ? null : await RunAsync(rate, length.Warmup, window, cancellation).ConfigureAwait(false);
         (LoadPoint point, SteadyRun run) = await PointAsync(rate, brief, cancellation).ConfigureAwait(false);
-        EarlyEnd end = settings.IsThorough ? EarlyEnd.Never : EarlyEnd.Recovered;
+        var end = new EarlyEnd(AfterRecovery: !settings.IsThorough);
         return (point, await ContainerLoss.GapAsync(runner, scenario, run, rate, end, cancellation).ConfigureAwait(false));
     }
 
@@ -44,10 +45,8 @@ internal sealed class LoadPoints(
     public Task CurveAsync(CancellationToken cancellation) => Task.WhenAll(CurveShares.Select(async share =>
     {
         double rate = SteadyLoad.Rounded(_knee * share);
-        Probe answer = first.TrustedPace is not { } pace
-            ? await new LoadProbe(runner, settings.Conditions).AskAsync(scenario, rate, _seed, cancellation).ConfigureAwait(false)
-            : await LoadProbe.Glance(runner, settings.Conditions, pace).AskAsync(scenario, rate, _seed, cancellation).ConfigureAwait(false);
-        log.Add(scenario, answer);
+        var probe = new LoadProbe(runner, settings.Conditions) { Care = first.CareNearby };
+        log.Add(scenario, await probe.AskAsync(scenario, rate, _seed, cancellation).ConfigureAwait(false));
     }));
 
     /// <summary>Extends a short run to the scenario's duration. Without one, or if memory would be short by then, it simulates all of

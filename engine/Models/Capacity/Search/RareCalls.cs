@@ -1,6 +1,7 @@
 using Aurigraph.Applications.Mixes;
 using Aurigraph.Capacity.Ceilings;
 using Aurigraph.Capacity.Planning;
+using Aurigraph.Capacity.SteadyStates;
 using Aurigraph.Experiment;
 using Aurigraph.Measurement;
 using Aurigraph.Units;
@@ -30,6 +31,18 @@ internal static class RareCalls
     /// <param name="tps">The mean rate of the run, transactions per second; above 0.</param>
     public static double SecondsToSee(ExperimentDefinition experiment, double tps) =>
         KindsOf(experiment, tps).Select(kind => LongCalls.SecondsToMeet(tps * kind.Share)).DefaultIfEmpty().Max();
+
+    /// <summary>Why the calls alone break a limit on finality in the long run, even if the window held none; null if they do not. A
+    /// transaction that waits for one also takes the usual time.</summary>
+    public static string? CertainFailure(ExperimentDefinition experiment, RunResult result, PlanTarget target)
+    {
+        Workload load = experiment.Workload;
+        double unevenness = load.Trace is { } trace ? trace.Average(value => value * value) / Math.Pow(trace.Average(), 2) : 1;
+        var calls = LongCalls.Of(experiment, load.PeakRate * unevenness);
+        double usual = (result.Finality.P50 ?? 0) / 1e3;
+        return target.FinalityLimits.Where(limit => calls.Wait(limit.Share) > Math.Max(usual, limit.Seconds - usual))
+            .Select(limit => $"{limit.Expression} fails: {calls.Explain(limit.Share)}").FirstOrDefault();
+    }
 
     /// <summary>Why a longer run would probably fail, although this one has passed; null if it would not. A run may meet few calls by luck,
     /// and calls meet each other too seldom for any run to show how often. So a <see cref="CallQueue"/> judges both.</summary>
@@ -70,7 +83,7 @@ internal static class RareCalls
         // The wait for a batch would hide a shorter delay.
         if (met == 0 || noticeable < experiment.Batching.MaxDelay.Seconds)
             return At(1);
-        double heldUp = ShareSlowerThan(result.FinalityCurve, 1e3 * (usual + noticeable)), backlog = 1;
+        double heldUp = SlowShare.Of(result.FinalityCurve, 1e3 * (usual + noticeable)), backlog = 1;
         while (backlog < BacklogFactorMax && At(backlog * met / expected).ShareHeldUp(noticeable, executions: 1) < heldUp)
             backlog *= BacklogFactorStep;
         return At(backlog);
@@ -82,17 +95,4 @@ internal static class RareCalls
     private static IEnumerable<TransactionKind> KindsOf(ExperimentDefinition experiment, double tps) =>
         (experiment.Workload.Mix?.Kinds ?? [])
             .Where(kind => kind.Share < ShareMax && tps * kind.Share * kind.CpuNs / 1e9 >= QueriesLostMax);
-
-    /// <summary>Interpolates a rising curve; 0 if it has no slower point.</summary>
-    private static double ShareSlowerThan(IReadOnlyList<PercentilePoint> curve, double milliseconds)
-    {
-        foreach ((PercentilePoint below, PercentilePoint above) in curve.Zip(curve.Skip(1)))
-        {
-            if (above.Milliseconds <= milliseconds)
-                continue;
-            double along = (milliseconds - below.Milliseconds) / (above.Milliseconds - below.Milliseconds);
-            return 1 - (double.Lerp(below.Percentile, above.Percentile, along) / 100);
-        }
-        return 0;
-    }
 }

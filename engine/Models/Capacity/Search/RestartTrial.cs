@@ -1,4 +1,5 @@
 using Aurigraph.Capacity.Planning;
+using Aurigraph.Capacity.SteadyStates;
 using Aurigraph.Experiment;
 using Aurigraph.Experiment.Faults;
 using Aurigraph.Measurement;
@@ -38,26 +39,37 @@ internal sealed class RestartTrial(
         return new Threshold(FormattableString.Invariant($"{LagMetric} < {seconds}s"), LagMetric, "<", 1_000 * seconds);
     }
 
-    /// <summary>The first of 100, 90, 75 and 50 % of a sustained load that recovers, transactions per second; 0 if none does.</summary>
+    /// <summary>The highest of 100, 90, 75 and 50 % of a sustained load that recovers, transactions per second; 0 if none does.</summary>
+    /// <remarks>A failure takes the longest run. So the trials begin with a load that should recover quickly, and go up or down from
+    /// there.</remarks>
     public async Task<double> LoadAsync(double tps, CancellationToken cancellation)
     {
-        foreach (double rate in Shares.Select(share => share < 1 ? SteadyLoad.RoundedDown(share * tps) : tps))
+        double[] rates = [.. Shares.Select(share => share < 1 ? SteadyLoad.RoundedDown(share * tps) : tps)];
+        (int failed, int recovered) = (-1, rates.Length);
+        int next = Math.Min(rates.Length - 1, rates.Count(rate => QuickRecovery(rate) is null));
+        while (recovered - failed > 1)
         {
-            if (await FailureAsync(rate, cancellation).ConfigureAwait(false) is null)
-                return rate;
+            bool recovers = await FailureAsync(rates[next], cancellation).ConfigureAwait(false) is null;
+            (failed, recovered, next) = recovers ? (failed, next, next - 1) : (next, recovered, next + 1);
         }
-        return 0;
+        return rates.ElementAtOrDefault(recovered);
     }
 
     /// <summary>The condition that still fails 20 s after the restart, at a load in transactions per second; null if none does.</summary>
     /// <remarks>A design with much room is judged earlier, which saves time. If it fails then, it gets the whole 20 s.</remarks>
     public async Task<string?> FailureAsync(double tps, CancellationToken cancellation)
     {
-        double catchingUp = tps < highest ? Outage.Seconds * tps / (highest - tps) : double.PositiveInfinity;
-        double expected = Math.Ceiling(StartSeconds + catchingUp);
-        if (2 * expected <= RecoverySecondsMax && await FailureAfterAsync(expected, tps, cancellation).ConfigureAwait(false) is null)
+        if (QuickRecovery(tps) is { } expected && await FailureAfterAsync(expected, tps, cancellation).ConfigureAwait(false) is null)
             return null;
         return await FailureAfterAsync(RecoverySecondsMax, tps, cancellation).ConfigureAwait(false);
+    }
+
+    /// <summary>The seconds in which the spare capacity works off the backlog; null if that is over half of the time allowed.</summary>
+    private double? QuickRecovery(double tps)
+    {
+        double catchingUp = tps < highest ? Outage.Seconds * tps / (highest - tps) : double.PositiveInfinity;
+        double expected = Math.Ceiling(StartSeconds + catchingUp);
+        return 2 * expected <= RecoverySecondsMax ? expected : null;
     }
 
     /// <summary>Counts of events, such as elections and rejections, include the outage itself.</summary>
@@ -73,7 +85,7 @@ internal sealed class RestartTrial(
     private ExperimentDefinition WithRestart(double tps, Duration recovery)
     {
         Duration quiet = SteadyRunner.FirstElection(design), crash = quiet + DesignTrial.Warmup;
-        Duration window = LoadPeriods.WholeCycles(design, DesignTrial.FirstWindow(design, tps));
+        Duration window = LoadPeriods.WholeCycles(design, Duration.Max(DesignTrial.Window, ProbeLength.ForCheckpoints(design, tps)));
         ExperimentDefinition steady =
             SteadyLoad.AtWorst(design, tps, undisturbed.Seed, quiet, DesignTrial.Warmup, Outage + recovery + window);
         double offered = tps * WorstStretch.Of(design.Workload).Mean;

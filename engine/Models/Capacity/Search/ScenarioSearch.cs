@@ -1,5 +1,4 @@
 using Aurigraph.Capacity.Draws;
-using Aurigraph.Capacity.SteadyStates;
 using Aurigraph.Capacity.Study;
 using Aurigraph.Experiment;
 
@@ -46,29 +45,24 @@ public sealed class ScenarioSearch
     {
         if (await _judge.HopelessAsync(cancellation).ConfigureAwait(false) is { } hopeless)
             return WithCalculatedDraws(hopeless);
-        FirstKnee first = await _judge.HighestAsync(cancellation).ConfigureAwait(false);
-        return first.Bracket is { Sustained: { } knee, Refused: not null }
-            ? await AroundAsync(first, knee, cancellation).ConfigureAwait(false)
+        FoundKnee first = await _judge.HighestAsync(cancellation).ConfigureAwait(false);
+        return first.Bracket is { Sustained: not null, Refused: not null }
+            ? await AroundAsync(first, cancellation).ConfigureAwait(false)
             : WithCalculatedDraws(await _judge.DescribeAsync(first, cancellation).ConfigureAwait(false));
     }
 
-    /// <inheritdoc cref="DesignJudge.FirstAsync"/>
-    internal Task<FirstKnee> FirstAsync(ShortRuns? pace, CancellationToken cancellation) => _judge.FirstAsync(pace, cancellation);
-
     private ScenarioCapacity WithCalculatedDraws(ScenarioCapacity withoutKnee) => withoutKnee with { Drawn = _draws?.Find([]) };
 
-    private async Task<ScenarioCapacity> AroundAsync(FirstKnee first, double knee, CancellationToken cancellation)
+    private async Task<ScenarioCapacity> AroundAsync(FoundKnee first, CancellationToken cancellation)
     {
         _runner.Entered(_scenario.Name, SearchStage.Around);
-        (double unsettledSpan, Probe? refused) = (UnsettledSpan(_judge.Probes, knee), _judge.Refused(first));
-        var variants = new ScenarioVariants(purpose => KneesFor(purpose, first, unsettledSpan), _settings, _scenario, _draws,
-            knee, _judge.Bound, cancellation);
+        var variants = new ScenarioVariants(_runner, _settings, _scenario, _draws, first, _judge.Bound, _log, cancellation);
         // The longest runs start first, so that none of them keeps a single core busy at the end.
         Task<ScenarioCapacity> judged = _judge.DescribeAsync(first, cancellation);
         Task<InputEffect[]> inputs = variants.InputsAsync(Task.Run(() => _draws?.Leading(TotalIndexMin), cancellation));
         Task<KneeBracket[]> seeds = variants.SeedsAsync();
         Task<SimulatedDraw[]> draws = variants.DrawsAsync();
-        Task<LimitFinding> limit = variants.LimitAsync(_judge.Ceilings, refused);
+        Task<LimitFinding> limit = variants.LimitAsync(_judge.Ceilings, _judge.Refused(first));
         Task<DrawnCapacity?> drawn = variants.DrawnAsync(draws, seeds);
         Task shape = new LoadPoints(_runner.For(ProbePurpose.Load), _settings, _scenario, _log, first).CurveAsync(cancellation);
         Task<CapacityCurve[]> curves = variants.CurvesAsync();
@@ -85,22 +79,5 @@ public sealed class ScenarioSearch
             Probes = _judge.Probes,
             Curves = [.. (await judged.ConfigureAwait(false)).Curves, .. await curves.ConfigureAwait(false)],
         };
-    }
-
-    /// <summary>The factor from the knee to the lowest load that is known to fail for more than not settling. No load above the
-    /// throughput under overload is sustained, unless that throughput has collapsed.</summary>
-    private static double UnsettledSpan(IReadOnlyList<Probe> tried, double knee) => tried
-        .Where(p => p.Rate > knee && p.Outcome is not (SteadyOutcome.Unsettled or SteadyOutcome.Sustained))
-        .Select(p =>
-            p.Outcome == SteadyOutcome.Overloaded && p.CommittedTps * ScenarioVariants.SeedResolution >= knee ? p.CommittedTps : p.Rate)
-        .Append(double.PositiveInfinity).Min() / knee;
-
-    private IVariantKnees KneesFor(ProbePurpose purpose, FirstKnee first, double unsettledSpan)
-    {
-        IProbeRunner runner = _runner.For(purpose);
-        var bisected = new BisectedVariants(runner, _settings.Conditions, _log, unsettledSpan);
-        if (first.TrustedPace is not { } pace || (purpose == ProbePurpose.Seeds && _settings.SearchesEachSeed))
-            return bisected;
-        return new MeasuredVariants(new BriefProbe(runner, _settings.Conditions, pace), _log, first, bisected);
     }
 }

@@ -7,20 +7,20 @@ using Aurigraph.Experiment;
 namespace Aurigraph.Capacity.Search;
 
 /// <summary>Finds how the knee of a scenario moves with other seeds, inputs, resources and sizes. Closed forms guess each knee.</summary>
-/// <param name="kneesFor">Returns what finds the knees for a purpose.</param>
+/// <param name="runner">Runs the probes.</param>
 /// <param name="settings">Seeds and curves.</param>
 /// <param name="scenario">The scenario with its inputs as stated.</param>
 /// <param name="draws">Its uncertain inputs; null when only those of its cost table are known.</param>
-/// <param name="knee">Its knee, transactions per second.</param>
+/// <param name="first">Its knee; it has one.</param>
 /// <param name="bound">Its lowest ceiling; infinite when there is none.</param>
+/// <param name="log">Records every probe.</param>
 /// <param name="cancellation">Cancels all searches.</param>
 internal sealed class ScenarioVariants(
-    Func<ProbePurpose, IVariantKnees> kneesFor, CapacitySettings settings, ExperimentDefinition scenario, DrawStudy? draws, double knee,
-    double bound, CancellationToken cancellation)
+    IProbeRunner runner, CapacitySettings settings, ExperimentDefinition scenario, DrawStudy? draws, FoundKnee first, double bound,
+    ProbeLog log, CancellationToken cancellation)
 {
-    /// <summary>The resolution for other seeds.</summary>
-    public const double SeedResolution = 1.02;
-
+    private const double SeedResolution = 1.02;
+    private const double GainResolution = 1.04;
     private const double ChangedResolution = 1.08;
 
     // Draws differ by more than this, so a finer search would not narrow their interval.
@@ -30,18 +30,20 @@ internal sealed class ScenarioVariants(
     private const double LowEnd = 0.05;
 
     private readonly ulong _seed = settings.FirstSeed(scenario);
-    private readonly bool _calculatesInputs = settings.IsBeyondDoubt(scenario, knee);
+    private readonly double _knee = first.Bracket.Sustained!.Value;
+
+    private bool CalculatesInputs => settings.IsBeyondDoubt(scenario, _knee);
 
     /// <summary>The knees with all seeds but the first.</summary>
-    public Task<KneeBracket[]> SeedsAsync() => Task.WhenAll(settings.SeedsFor(scenario, knee).Skip(1)
-        .Select(seed => kneesFor(ProbePurpose.Seeds).NearAsync(scenario, seed, knee, SeedResolution, cancellation)));
+    public Task<KneeBracket[]> SeedsAsync() => Task.WhenAll(settings.SeedsFor(scenario, _knee).Skip(1)
+        .Select(seed => KneeAsync(ProbePurpose.Seeds, scenario, seed, SeedResolution)));
 
     /// <summary>Finds the bottleneck.</summary>
     /// <param name="ceilings">The ceilings of the scenario, lowest first.</param>
     /// <param name="refused">The probe at the lowest rate above the knee that was not sustained.</param>
     public Task<LimitFinding> LimitAsync(IReadOnlyList<Ceiling> ceilings, Probe? refused) =>
-        new LimitProof((relaxed, from) => kneesFor(ProbePurpose.Limit)
-            .RelaxedAsync(relaxed, _seed, from, from * Ratio(relaxed), cancellation)).FindAsync(scenario, ceilings, knee, refused);
+        new LimitProof(relaxed => KneeAsync(ProbePurpose.Limit, relaxed, _seed, GainResolution))
+            .FindAsync(scenario, ceilings, _knee, refused);
 
     /// <summary>The further curves, if the settings ask for them.</summary>
     public async Task<CapacityCurve[]> CurvesAsync() =>
@@ -52,7 +54,7 @@ internal sealed class ScenarioVariants(
     {
         if (draws is null)
             return await CostDrawsAsync().ConfigureAwait(false);
-        if (_calculatesInputs)
+        if (CalculatesInputs)
             return [];
         IEnumerable<(ulong Seed, ExperimentDefinition? Experiment, double Form)> simulated = settings.Seeds(scenario)
             .Select((seed, draw) => (Seed: seed, Experiment: draws.Experiment(draw), Form: draws.ClosedForm(draw)));
@@ -71,8 +73,8 @@ internal sealed class ScenarioVariants(
         List<double> ratios = [.. done.Where(d => d.ClosedForm < ScenarioSearch.RateMax).Select(d => d.Knee.Middle / d.ClosedForm)];
         if (!(bound > 0 && bound < ScenarioSearch.RateMax))
             return await Task.Run(() => draws.Find(ratios), cancellation).ConfigureAwait(false);
-        ratios.Add(knee / bound);
-        double[] byChance = [knee / bound, .. (await seeds.ConfigureAwait(false)).Select(s => s.Middle / bound)];
+        ratios.Add(_knee / bound);
+        double[] byChance = [_knee / bound, .. (await seeds.ConfigureAwait(false)).Select(s => s.Middle / bound)];
         return await Task.Run(() => draws.Find(ratios, byChance), cancellation).ConfigureAwait(false);
     }
 
@@ -147,15 +149,31 @@ internal sealed class ScenarioVariants(
             draws!.Draws.At([.. draws.Draws.Inputs.Select(i => i.Path == input.Path ? share : (double?)null)]).Experiment)];
         if (ends.Any(e => e is null || LowestCeiling.Of(e).Tps == 0))
             return null;
-        double[] knees = await Task.WhenAll(ends.Select(async end => _calculatesInputs ? SteadyLoad.Rounded(knee * Ratio(end!))
+        double[] knees = await Task.WhenAll(ends.Select(async end => CalculatesInputs ? SteadyLoad.Rounded(_knee * Ratio(end!))
             : (await KneeAsync(ProbePurpose.Inputs, end!, _seed, DrawResolution).ConfigureAwait(false)).Middle)).ConfigureAwait(false);
         Array.Sort(knees);
         double uncertainty = scenario.Costs.Uncertainties.GetValueOrDefault(CostName(input.Path));
         return new InputEffect(input.Path, input.Nominal, uncertainty, knees[0], knees[1]) { Span = input.Span, Owner = input.Owner };
     }
 
-    private Task<KneeBracket> KneeAsync(ProbePurpose purpose, ExperimentDefinition variant, ulong seed, double resolution) =>
-        kneesFor(purpose).NearAsync(variant, seed, knee * Ratio(variant), resolution, cancellation);
+    /// <summary>A measured knee is put as far below its throughput as the scenario's own, so that the two can be compared.</summary>
+    private async Task<KneeBracket> KneeAsync(ProbePurpose purpose, ExperimentDefinition variant, ulong seed, double resolution)
+    {
+        bool isAskedFor = purpose == ProbePurpose.Seeds && (settings.SearchesEachSeed || settings.IsThorough);
+        var probe = new LoadProbe(runner.For(purpose), settings.Conditions) { Care = isAskedFor ? settings.Care : first.CareNearby };
+        double guess = _knee * Ratio(variant);
+        var search = new KneeSearch(probe, log, resolution)
+        {
+            IsThorough = settings.IsThorough,
+            Lowest = Math.Max(1, guess / 100),
+            Highest = Math.Max(10, guess * 20),
+        };
+        KneeBracket found = (await search.FindAsync(variant, seed, guess, cancellation).ConfigureAwait(false)).Bracket;
+        if (isAskedFor || found.Measured * _knee / first.Bracket.Middle is not { } comparable)
+            return found;
+        double knee = SteadyLoad.Rounded(comparable);
+        return new KneeBracket(knee, SteadyLoad.Rounded(knee * KneeSearch.UsualResolution)) { Measured = knee };
+    }
 
     private ExperimentDefinition Scaled(string input, double factor) => scenario with { Costs = scenario.Costs.Scaled(input, factor) };
 

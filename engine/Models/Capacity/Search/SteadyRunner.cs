@@ -10,8 +10,8 @@ namespace Aurigraph.Capacity.Search;
 /// a later start of the load. If it matters which region leads, the run gets a seed that elects one of the
 /// <see cref="FarLeaders"/>.</summary>
 /// <param name="runner">Runs the experiments.</param>
-/// <param name="end">When a run may end early.</param>
-internal sealed class SteadyRunner(IProbeRunner runner, EarlyEnd end = EarlyEnd.Never)
+/// <param name="end">When a run may end early; null for never.</param>
+internal sealed class SteadyRunner(IProbeRunner runner, EarlyEnd? end = null)
 {
     private const int AttemptsMax = 3;
 
@@ -38,11 +38,11 @@ internal sealed class SteadyRunner(IProbeRunner runner, EarlyEnd end = EarlyEnd.
             quiet = Ceiling(quiet + LoadPeriods.Delay(scenario.Workload, quiet + warmup));
             ExperimentDefinition experiment =
                 SteadyLoad.AtWorst(scenario, rate, seed, quiet, warmup, window) with { Thresholds = conditions };
-            RunResult result = await runner.RunAsync(experiment, end, cancellation).ConfigureAwait(false);
+            RunResult result = await runner.RunAsync(experiment, end ?? EarlyEnd.Never, cancellation).ConfigureAwait(false);
             Duration known = result.Leaders.Count == 0 ? Duration.Zero
                 : Duration.FromMilliseconds(result.Leaders[0].StartMs) + LeaderAnnouncementTime(scenario);
             if (known <= quiet || attempt == AttemptsMax)
-                return new SteadyRun(experiment, result, quiet);
+                return new SteadyRun(ProbeLength.AsRun(experiment, result), result, quiet);
             quiet = Ceiling(known);
         }
     }
@@ -83,7 +83,7 @@ internal sealed class SteadyRunner(IProbeRunner runner, EarlyEnd end = EarlyEnd.
 }
 
 /// <summary>A run under a steady load.</summary>
-/// <param name="Experiment">The experiment.</param>
+/// <param name="Experiment">The experiment, with the window that the run had.</param>
 /// <param name="Result">The measurements.</param>
 /// <param name="Quiet">Time without load at the start.</param>
 internal sealed record SteadyRun(ExperimentDefinition Experiment, RunResult Result, Duration Quiet);

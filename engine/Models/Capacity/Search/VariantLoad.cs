@@ -1,5 +1,5 @@
-using Aurigraph.Capacity.Ceilings;
 using Aurigraph.Capacity.Draws;
+using Aurigraph.Capacity.SteadyStates;
 using Aurigraph.Experiment;
 
 namespace Aurigraph.Capacity.Search;
@@ -7,7 +7,7 @@ namespace Aurigraph.Capacity.Search;
 /// <summary>Estimates what a variant of a scenario sustains, for much less than a whole search.</summary>
 public static class VariantLoad
 {
-    private static readonly MildOverload Mild = new(1.08, 1.25);
+    private const double Resolution = 1.08;
 
     /// <summary>Scales a simulated load by the lowest ceilings of the scenario and the variant.</summary>
     /// <param name="scenario">The scenario that was simulated.</param>
@@ -20,7 +20,7 @@ public static class VariantLoad
         return double.IsFinite(scaled) ? scaled : null;
     }
 
-    /// <summary>Measures the throughput under a short and mild overload.</summary>
+    /// <summary>Finds the knee with rough probes.</summary>
     /// <param name="runner">Runs the simulations.</param>
     /// <param name="serviceLevel">The conditions that a load must meet.</param>
     /// <param name="variant">The variant; it fits its memory.</param>
@@ -31,8 +31,8 @@ public static class VariantLoad
     public static async Task<double> SimulatedAsync(IProbeRunner runner, IReadOnlyList<Threshold> serviceLevel,
         ExperimentDefinition variant, double guess, CancellationToken cancellation)
     {
-        var pace = ShortRuns.Of(variant, 1e3 * LatencyFloor.Of(variant, guess).Finality(0.95));
-        var search = new OverloadSearch(new BriefProbe(runner, serviceLevel, pace), new ProbeLog(), Mild);
-        return (await search.FindAsync(variant, variant.Seed, guess, guess / 10, guess * 10, cancellation).ConfigureAwait(false)).Middle;
+        var probe = new LoadProbe(runner, serviceLevel) { Care = ProbeCare.Rough };
+        var search = new KneeSearch(probe, new ProbeLog(), Resolution) { Lowest = guess / 10, Highest = guess * 10 };
+        return (await search.FindAsync(variant, variant.Seed, guess, cancellation).ConfigureAwait(false)).Bracket.Middle;
     }
 }

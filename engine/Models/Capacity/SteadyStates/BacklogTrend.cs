@@ -1,3 +1,4 @@
+using Aurigraph.Units;
 using MathNet.Numerics.Distributions;
 
 namespace Aurigraph.Capacity.SteadyStates;
@@ -9,6 +10,32 @@ namespace Aurigraph.Capacity.SteadyStates;
 public sealed record BacklogTrend(double Slope, double Low)
 {
     private const int SegmentCount = 10;
+
+    /// <summary>The most observations over which a low point is taken. Every warm-up ends with this many at full load.</summary>
+    private const int LowOver = 5;
+
+    /// <summary>Upper end of the interval; infinite when there are too few observations.</summary>
+    public double High => Slope + (Slope - Low);
+
+    /// <summary>Computes the trend of the low points of a backlog, at the start of a window and at the end of each of its sections. A
+    /// backlog that is worked off returns to the same low point after every burst and stall.</summary>
+    /// <param name="backlog">Observations at equal intervals.</param>
+    /// <param name="from">Number of observations before the window.</param>
+    /// <param name="step">The interval in seconds.</param>
+    /// <param name="period">The length of a section if the load repeats; null to divide the window into ten.</param>
+    public static BacklogTrend AtLows(IReadOnlyList<long> backlog, int from, double step, Duration? period)
+    {
+        double section = Math.Max(1, period?.Seconds / step ?? (double)(backlog.Count - from) / SegmentCount);
+        int over = Math.Clamp((int)(section / 3), 1, LowOver);
+        int[] ends = [.. Enumerable.Range(0, Math.Max(0, backlog.Count - from) + 1).Select(i => from + (int)Math.Round(i * section))
+            .TakeWhile(end => end <= backlog.Count).Where(end => end >= over)];
+        double[] lows = [.. ends.Select(end => (double)backlog.Skip(end - over).Take(over).Min())];
+        if (ends.Length != 2)
+            return ends.Length < 2 ? new BacklogTrend(0, double.NegativeInfinity) : Fit([.. ends.Select(end => end * step)], lows);
+        // A single period has no scatter from which an interval could follow.
+        double slope = (lows[1] - lows[0]) / (section * step);
+        return new BacklogTrend(slope, slope);
+    }
 
     /// <summary>Computes the trend of a series.</summary>
     /// <param name="backlog">Observations at equal intervals.</param>

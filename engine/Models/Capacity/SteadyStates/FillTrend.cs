@@ -41,12 +41,12 @@ public sealed record FillTrend(FillSeries Series, double BytesPerSecond, double 
             ? null : new FillTrend(series, trend.Slope, seconds) { IsDoubtful = trend.Low < trend.Slope / 2 };
     }
 
-    /// <summary>Whether a quantity never returned to zero in the window. That is too little to prove growth, but a reason to use a longer
-    /// window.</summary>
+    /// <summary>Whether a quantity never returned to zero in the second half of the window. That is too little to prove growth, but a
+    /// reason to use a longer window. The first half may begin before anything has filled.</summary>
     /// <param name="series">All observed quantities.</param>
     /// <param name="from">Number of samples before the window.</param>
     public static bool MayBeGrowing(IReadOnlyList<FillSeries> series, int from) => series.Any(s =>
-        !s.LevelsOff && s.Used.Count - from >= SegmentCount && s.Used.Skip(from).Min() > 0);
+        !s.LevelsOff && s.Used.Count - from >= SegmentCount && s.Used.Skip((from + s.Used.Count) / 2).Min() > 0);
 
     /// <summary>The minimum of each sixth of the window.</summary>
     internal static double[] Least(double[] used) =>

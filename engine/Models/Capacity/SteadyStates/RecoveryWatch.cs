@@ -7,7 +7,7 @@ namespace Aurigraph.Capacity.SteadyStates;
 /// <summary>Tells when a network works again after a fault: transactions have become final in every slice for so long that the new leader
 /// has outlasted the timeouts of its followers.</summary>
 /// <param name="experiment">An experiment with one fault.</param>
-internal sealed class RecoveryWatch(ExperimentDefinition experiment)
+public sealed class RecoveryWatch(ExperimentDefinition experiment)
 {
     private readonly Duration _proof = Duration.Max(Duration.FromMilliseconds(500), experiment.Consensus.ElectionTimeoutMax * 2L);
     private VirtualTime? _worksSince;

@@ -1,208 +1,252 @@
-using System.Globalization;
+using Aurigraph.Capacity.Ceilings;
 using Aurigraph.Experiment;
 using Aurigraph.Measurement;
 using Aurigraph.Units;
+using static System.FormattableString;
 
 namespace Aurigraph.Capacity.SteadyStates;
 
-/// <summary>Decides whether a run sustained its load. Only transactions that were due in the window count, because refusals and a backlog
-/// before the first leader say nothing about capacity. A load is sustained if:
-/// <para>1. At least 99.9 % of the transactions due in the window became final. Refusals come in clusters, so a share near 99.9 % is
-/// checked again in a longer window.</para>
-/// <para>2. Neither the backlog nor anything else with a limit grows, with 95 % confidence. Growth of the backlog below 0.1 % of the load
-/// is covered by the first condition. Growth below 0.5 % is checked again in a longer window, because one in twenty steady runs seems to
-/// grow. So is growth that random arrivals explain.</para>
-/// <para>3. Every condition of the service level holds.</para>
-/// <para>4. The warm-up phase ends before the window.</para>
-/// <para>5. The 95th percentiles of finality in both halves of the window differ by at most 10 %, or by at most a twentieth of the lowest
-/// finality limit.</para>
-/// <para>6. Every node keeps up: none needed a snapshot or found its disk full, and none loses more than 2 ms per second with 95 %
-/// confidence. A loss below 50 ms per second, or a larger one that may be chance, is checked again in a longer window.</para>
-/// <para>7. At least 99.9 % of the queries were answered, and their backlog grows by less than 1 % of their rate.</para></summary>
-public static class SteadyState
+/// <summary>Decides whether a run sustains its load. It is a pure function of the run's figures and the design's ceilings, and also judges
+/// a run that still goes on. Only the window counts, because what happens before the first leader says nothing about capacity.
+/// <para>A load is sustained if it passes every check below. A check also says whether a longer window could change its answer.</para>
+/// </summary>
+public sealed class SteadyState
 {
-    /// <summary>If a smaller share of the transactions becomes final, no longer window is tried.</summary>
-    internal const double FinalShareInsufficient = 0.995;
+    /// <summary>Refusals and late transactions come in clusters. So their share is doubtful within this factor of its limit.</summary>
+    private const double ShareDoubt = 3;
 
-    private const double FinalShareMin = 1 - LoadShares.RefusedMax;
-    private const double FinalShareSufficient = 0.9998;
-    private const double GrowthMin = 0.001;
-    private const double GrowthCertain = 0.005;
-    private const double LagGrowthMin = 0.002;
-    private const double LagGrowthSuspect = 0.01;
-    private const double LagGrowthCertain = 0.05;
-    private const double HalvesTolerance = 0.1;
-    private const double HistogramError = 0.2;
-    private const double ShareOfLimit = 0.05;
+    /// <summary>A backlog must grow by this share of the load to count.</summary>
+    private const double GrowthMin = 0.005;
 
-    /// <summary>Evaluates a run with a steady load.</summary>
+    /// <summary>A load passes once its backlog is known to grow by less than this share of it. A probe that may be shorter than
+    /// <see cref="SureSeconds"/> accepts as much more.</summary>
+    private const double GrowthUnseen = 0.015;
+
+    /// <summary>A window of this many seconds spans several checkpoints, so that their rise and fall cannot pass for a trend.</summary>
+    private const double SureSeconds = 4;
+
+    /// <summary>A guess: a backlog also rises by the load of this many seconds when its batches grow, or a checkpoint is written.</summary>
+    private const double HiccupSeconds = 0.025;
+
+    // The seconds per second that a node must lose to fail a load, and to leave no doubt about that.
+    private const double LagMin = 0.002;
+    private const double LagCertain = 0.05;
+
+    private static readonly SteadyVerdict Passes = new(SteadyOutcome.Sustained, "");
+    private static readonly SteadyVerdict MayPass = Passes with { IsDoubtful = true };
+
+    private readonly ExperimentDefinition _experiment;
+    private readonly RunResult _result;
+    private readonly SteadinessSeries _series;
+    private readonly Duration? _period;
+    private readonly int _from;
+
+    // The shortest window in which a load can pass.
+    private readonly double _leastSeconds;
+
+    private SteadyState(ExperimentDefinition experiment, RunResult result, ProbeLength? length)
+    {
+        _series = result.Steadiness ?? throw new ArgumentException("The result has no steadiness series.", nameof(result));
+        (_experiment, _result, _period) = (ProbeLength.AsRun(experiment, result), result, length?.Period);
+        _from = _series.SamplesBefore(experiment.Warmup);
+        _leastSeconds = (length?.Least ?? experiment.Duration).Seconds;
+    }
+
+    private double Seconds => _experiment.Duration.Seconds;
+
+    /// <summary>The share of the shortest window that the run has covered; at most 1.</summary>
+    private double Covered => Math.Min(1, Seconds / _leastSeconds);
+
+    private double Offered => _result.Throughput.OfferedTps;
+
+    /// <summary>The load without the chance of its arrivals, transactions per second.</summary>
+    private double Stated => SteadyPace.Of(_experiment, _result).Tps;
+
+    /// <summary>Judges a run with a steady load.</summary>
     /// <param name="experiment">The experiment. Its thresholds are the service level.</param>
-    /// <param name="result">The measurements, with evaluated thresholds; partial if <see cref="HopelessLoad"/> ended the run.</param>
-    /// <param name="slack">For rough searches: a run need not have settled if it meets all other conditions and its backlog grows by less
-    /// than this share of the load. 0 if it must have settled.</param>
-    public static SteadyVerdict Judge(ExperimentDefinition experiment, RunResult result, double slack = 0)
+    /// <param name="result">The measurements with evaluated thresholds; partial if the run was stopped, or still goes on.</param>
+    /// <param name="length">The length of the probe; null for a run that needs its whole window.</param>
+    /// <exception cref="ArgumentException">The result has no steadiness series.</exception>
+    public static SteadyVerdict Judge(ExperimentDefinition experiment, RunResult result, ProbeLength? length = null)
     {
-        if (result.Partial)
-            return new SteadyVerdict(SteadyOutcome.Overloaded, "so many transactions were refused or late that the run was stopped");
-        SteadinessSeries series = result.Steadiness ?? throw new ArgumentException("The result has no steadiness series.", nameof(result));
-        if (result.FullDisks is [var full, ..])
-            return Ended(full.Seconds, $"the disk of {full.Owner} is full");
-        double offered = result.Throughput.OfferedTps;
-        double due = offered * experiment.Duration.Seconds;
-        if (due < 1)
-            return new SteadyVerdict(SteadyOutcome.Unsettled, "no transaction was due in the window");
-        double final = result.Finality.Count / due;
-        string share = Text($"{final * 100:0.0#} % of the submitted transactions became final");
-        if (final < FinalShareInsufficient)
-            return new SteadyVerdict(SteadyOutcome.Overloaded, share);
-        int from = series.SamplesBefore(experiment.Warmup);
-        var trend = BacklogTrend.Of([.. series.InFlight.Skip(from).Select(n => (double)n)], series.StepSeconds);
-        bool grows = trend.Low > 0 && trend.Slope > GrowthMin * offered;
-        string growth = Text($"the backlog grows by {trend.Slope:0} transactions per second");
-        if (grows && trend.Slope > GrowthCertain * offered)
-        {
-            bool mayBeChance = trend.Slope * experiment.Duration.Seconds < GrowthByChance(series, from);
-            return new SteadyVerdict(SteadyOutcome.Overloaded, growth) { IsTrendOfBacklog = true, IsDoubtful = mayBeChance };
-        }
-        if (Unanswered(result.Queries) is { } unanswered)
-            return unanswered;
-        if (result.Thresholds.FirstOrDefault(t => t is { Passed: false, Undecided: false }) is { } missed)
-            return new SteadyVerdict(SteadyOutcome.MissesServiceLevel, $"{missed.Expression} fails: "
-                + (missed.Actual is { } actual ? Text($"{actual:0.###}{UnitOf(experiment, missed)}") : "nothing was measured"));
-        if (final < FinalShareMin)
-            return new SteadyVerdict(SteadyOutcome.Overloaded, share) { IsDoubtful = true };
-        if (series.Lags.FirstOrDefault(l => l.Restored is not null) is { } restored)
-            return Ended(restored.RestoredAtSeconds, $"{restored.Restored} falls out of the retained log");
-        IReadOnlyList<LagTrend> lags = LagTrend.Of(experiment, result);
-        if (lags.Where(l => l.IsSignificant && l.Share > Math.Max(LagGrowthMin, slack)).MaxBy(l => l.Share) is { } lag)
-            return Lagging(lag);
-        if (FillTrend.First(series.Fills, from, series.StepSeconds) is { } fills)
-            return Filling(fills);
-        SteadyVerdict verdict = grows ? new SteadyVerdict(SteadyOutcome.Unsettled, growth) : Settled(series, from, Tolerance(experiment));
-        if (slack > 0 && (trend.Slope < slack * offered || (grows && HasLevelFinality(series, from))))
-            verdict = new SteadyVerdict(SteadyOutcome.Sustained, "");
-        bool isDoubtful = final < FinalShareSufficient || FillTrend.MayBeGrowing(series.Fills, from)
-            || lags.Any(l => l.Share > Math.Max(LagGrowthSuspect, slack));
-        return verdict.Outcome == SteadyOutcome.Sustained ? verdict with { IsDoubtful = isDoubtful }
-            : verdict with { IsTrendOfBacklog = trend.Slope > 0 };
+        ArgumentNullException.ThrowIfNull(experiment);
+        ArgumentNullException.ThrowIfNull(result);
+        var run = new SteadyState(experiment, result, length);
+        if (run.Offered * run.Seconds < 1)
+            return new SteadyVerdict(SteadyOutcome.Unsettled, "no transaction was due in the window") { IsDoubtful = true };
+        // Causes come before their effects, because the first failure gives the reason.
+        SteadyVerdict[] checks =
+            [run.Ends(), run.Refusals(), run.Backlog(), run.Queries(), .. run.ServiceLevel(), .. run.SlowGrowth()];
+        SteadyVerdict[] failures = Array.FindAll(checks, check => check.Outcome != SteadyOutcome.Sustained);
+        return run.WithCeilings(failures is [var first, ..] ? first with { IsDoubtful = failures.All(failure => failure.IsDoubtful) }
+            : Passes with { IsDoubtful = checks.Any(check => check.IsDoubtful) });
     }
-
-    /// <summary>With random arrivals, the number of transactions in flight has a Poisson distribution. Returns two standard deviations of
-    /// the difference between two such numbers, which is a large part of a low load with a long finality.</summary>
-    private static double GrowthByChance(SteadinessSeries series, int from) => 2 * Math.Sqrt(2 * series.InFlight.Skip(from).Average());
-
-    /// <summary>A backlog rises and falls with each batch. If batches close almost in step with the samples, it seems to grow slowly. A
-    /// backlog that really grows also delays each transaction more than the one before.</summary>
-    private static bool HasLevelFinality(SteadinessSeries series, int from)
-    {
-        double?[] means = [.. series.MeanFinality.Skip(from)];
-        double[] seconds = [.. means.OfType<double>().Select(milliseconds => milliseconds / 1e3)];
-        return seconds.Length == means.Length && BacklogTrend.Of(seconds, series.StepSeconds).Slope < GrowthMin;
-    }
-
-    /// <summary>The verdict on a run that fell short of its queries; null if it did not.</summary>
-    private static SteadyVerdict? Unanswered(QueryFigures? queries)
-    {
-        if (queries is null || (!(queries.AnsweredShare < FinalShareMin) && queries.Reaches(LoadShares.CarriedByPlan)))
-            return null;
-        string reason = queries.AnsweredShare < FinalShareMin ? Text($"{queries.AnsweredShare * 100:0.0#} % of the queries were answered")
-            : Text($"the backlog of queries grows by {queries.OfferedPerSecond - queries.AnsweredPerSecond:0} per second");
-        return new SteadyVerdict(SteadyOutcome.Overloaded, reason)
-        {
-            IsDoubtful = queries.AnsweredShare >= FinalShareInsufficient && queries.Reaches(LoadShares.CarriedBriefly),
-        };
-    }
-
-    /// <summary>The unit of the figure that a threshold limits, with a space in front; empty when it has none.</summary>
-    private static string UnitOf(ExperimentDefinition experiment, ThresholdOutcome outcome) =>
-        experiment.Thresholds.FirstOrDefault(t => t.Expression == outcome.Expression) is { } threshold
-            ? MetricTable.Find(threshold.Metric)?.Metric.Unit switch
-            {
-                MetricUnit.Milliseconds => " ms",
-                MetricUnit.Bytes => " bytes",
-                MetricUnit.BytesPerSecond => " bytes per second",
-                MetricUnit.Rate => " per second",
-                _ => "",
-            } : "";
 
     private static SteadyVerdict Ended(double seconds, string cause) =>
         new(SteadyOutcome.Filling, $"holds for {NumberFormat.Span(seconds)}: {cause}") { HoldsForSeconds = seconds };
 
-    private static SteadyVerdict Lagging(LagTrend lag) =>
+    /// <summary>No disk has filled up, and no container was killed.</summary>
+    private SteadyVerdict Ends()
+    {
+        if (_result.FullDisks is [var full, ..])
+            return Ended(full.Seconds, $"the disk of {full.Owner} is full");
+        return _result.Containers.FirstOrDefault(container => container.MemoryKills > 0) is { } killed
+            ? new SteadyVerdict(SteadyOutcome.Overloaded, $"{killed.Id} ran out of memory") : Passes;
+    }
+
+    /// <summary>At least 99.9 % of the transactions become final.</summary>
+    private SteadyVerdict Refusals()
+    {
+        double final = (_result.Finality.Count + UnderWay(_result.Finality)) / (Offered * Seconds);
+        return Within(1 - final, LoadShares.RefusedMax,
+            Overloaded(Invariant($"{final * 100:0.0#} % of the submitted transactions became final")));
+    }
+
+    /// <summary>The transactions in flight do not become more.</summary>
+    private SteadyVerdict Backlog()
+    {
+        var trend = BacklogTrend.AtLows(_series.InFlight, _from, _series.StepSeconds, _period);
+        // A network that is always busy queues the transactions that chance has added to the load.
+        double luck = Math.Clamp(Offered - Stated, 0, 2 * Math.Sqrt(Offered / Seconds));
+        (double low, double growth, double high) = (trend.Low - luck, trend.Slope - luck, trend.High - luck);
+        string reason = Invariant($"the backlog grows by {trend.Slope:0} transactions per second");
+        if (low > 0 && growth > GrowthMin * Offered)
+            return Overloaded(reason) with { IsDoubtful = low < growth / 2 || growth * Seconds < RiseByChance() };
+        double unseen = GrowthUnseen * Math.Max(1, SureSeconds / _leastSeconds) * Offered;
+        if (growth > unseen)
+            return new SteadyVerdict(SteadyOutcome.Unsettled, $"not steady: {reason}") { IsDoubtful = true };
+        return high > unseen ? MayPass : Passes;
+    }
+
+    /// <summary>With random arrivals, the number of transactions in flight has a Poisson distribution. Returns two standard deviations of
+    /// the difference between two such numbers, plus a batch and a hiccup.</summary>
+    private double RiseByChance() => (2 * Math.Sqrt(2 * _series.InFlight.Skip(_from).Average()))
+        + (Offered * (_experiment.Batching.MaxDelay.Seconds + HiccupSeconds));
+
+    /// <summary>At least 99.9 % of the queries are answered, as fast as they come.</summary>
+    private SteadyVerdict Queries()
+    {
+        if (_result.Queries is not { Due: > 0 } queries)
+            return Passes;
+        double answered = (double)(queries.Latency.Count + UnderWay(queries.Latency)) / queries.Due;
+        double keptUp = Offered * Math.Min(1, queries.AnsweredPerSecond / queries.OfferedPerSecond);
+        SteadyVerdict failure = Overloaded(Invariant($"{answered * 100:0.0#} % of the queries were answered")) with { KeptUpTps = keptUp };
+        if (1 - answered > LoadShares.RefusedMax || queries.Reaches(LoadShares.CarriedByPlan))
+            return Within(1 - answered, LoadShares.RefusedMax, failure);
+        return failure with
+        {
+            Reason = Invariant($"the backlog of queries grows by {queries.OfferedPerSecond - queries.AnsweredPerSecond:0} per second"),
+            IsDoubtful = Covered < 1 || queries.Reaches(LoadShares.Carried),
+        };
+    }
+
+    /// <summary>Every condition holds. A limit on a percentile allows a share of late transactions, which a part of the window can
+    /// already use up.</summary>
+    private IEnumerable<SteadyVerdict> ServiceLevel()
+    {
+        foreach (ThresholdOutcome outcome in _result.Thresholds)
+        {
+            Threshold? condition = _experiment.Thresholds.FirstOrDefault(threshold => threshold.Expression == outcome.Expression);
+            var failure = new SteadyVerdict(SteadyOutcome.MissesServiceLevel, $"{outcome.Expression} fails: {Actual(condition, outcome)}");
+            bool fails = outcome is { Passed: false, Undecided: false };
+            if (condition?.LimitedFinality is { } name && Distribution.PercentileOf(name) is { } percentile)
+            {
+                SteadyVerdict byShare = Within(LateShare(condition.Limit), 1 - (percentile / 100), failure);
+                // The percentiles of a partial result rank all transactions that are under way as the slowest.
+                yield return _result.Partial ? byShare : (fails ? failure : Passes) with { IsDoubtful = byShare.IsDoubtful };
+            }
+            else
+            {
+                yield return fails ? failure with { IsDoubtful = Covered < 1 } : Passes;
+            }
+        }
+    }
+
+    private static string Actual(Threshold? condition, ThresholdOutcome outcome)
+    {
+        string unit = (condition is null ? null : MetricTable.Find(condition.Metric)?.Metric.Unit) switch
+        {
+            MetricUnit.Milliseconds => " ms",
+            MetricUnit.Bytes => " bytes",
+            MetricUnit.BytesPerSecond => " bytes per second",
+            MetricUnit.Rate => " per second",
+            _ => "",
+        };
+        return outcome.Actual is { } actual ? Invariant($"{actual:0.###}{unit}") : "nothing was measured";
+    }
+
+    /// <summary>The share of the transactions that took longer than a limit, without those that are under way.</summary>
+    private double LateShare(double limitMs)
+    {
+        double underWay = UnderWay(_result.Finality) / Math.Max(1.0, _result.Finality.Count + _result.Finality.Unfinished);
+        return Math.Max(0, SlowShare.Of(_result.FinalityCurve, limitMs) - underWay);
+    }
+
+    /// <summary>No node falls behind, and neither memory nor unmerged state fills up. This check also keeps a load from passing
+    /// before the shortest window is over.</summary>
+    private IEnumerable<SteadyVerdict> SlowGrowth()
+    {
+        if (_series.Lags.FirstOrDefault(lag => lag.Restored is not null) is { } restored)
+            yield return Ended(restored.RestoredAtSeconds, $"{restored.Restored} falls out of the retained log");
+        if (Covered < 1)
+        {
+            yield return MayPass;
+            yield break;
+        }
+        foreach (LagTrend lag in LagTrend.Of(_experiment, _result).Where(lag => lag.Share > LagMin).OrderByDescending(lag => lag.Share))
+            yield return lag.IsSignificant ? Lagging(lag) : Passes with { IsDoubtful = lag.Share > GrowthUnseen };
+        yield return FillTrend.First(_series.Fills, _from, _series.StepSeconds) is { } fills ? Filling(fills)
+            : Passes with { IsDoubtful = FillTrend.MayBeGrowing(_series.Fills, _from) };
+    }
+
+    private SteadyVerdict Lagging(LagTrend lag) =>
         new(SteadyOutcome.Filling, $"{lag.Node} does not keep up: it loses {NumberFormat.Milliseconds(lag.Share * 1e3)} per second")
         {
-            IsDoubtful = !lag.IsClear || lag.Share < LagGrowthCertain,
+            IsDoubtful = Seconds < SureSeconds || !lag.IsClear || lag.Share < LagCertain,
             HoldsForSeconds = double.IsFinite(lag.SecondsToFallOut) ? lag.SecondsToFallOut : null,
+            KeptUpTps = Offered * Math.Max(0, 1 - lag.Share),
         };
 
-    private static SteadyVerdict Filling(FillTrend fills) => new(SteadyOutcome.Filling,
-        Text($"holds for {fills.SecondsToFull:0} s: {fills.Series.Quantity} on {fills.Series.Where} grows by ")
-        + Text($"{fills.BytesPerSecond / 1e6:0.###} MB/s and has room for {fills.Series.Room / 1e6:0.#} MB"))
+    private SteadyVerdict Filling(FillTrend fills) => new(SteadyOutcome.Filling,
+        Invariant($"holds for {fills.SecondsToFull:0} s: {fills.Series.Quantity} on {fills.Series.Where} grows by ")
+        + Invariant($"{fills.BytesPerSecond / 1e6:0.###} MB/s and has room for {fills.Series.Room / 1e6:0.#} MB"))
     {
-        IsDoubtful = fills.IsDoubtful,
+        IsDoubtful = Seconds < SureSeconds || fills.IsDoubtful,
         HoldsForSeconds = fills.SecondsToFull,
     };
 
-    /// <summary>The largest difference of finality that does not matter, milliseconds.</summary>
-    private static double Tolerance(ExperimentDefinition experiment) => Math.Max(HistogramError, ShareOfLimit * experiment.Thresholds
-        .Where(t => t.LimitedFinality is not null)
-        .Select(t => t.Limit).DefaultIfEmpty(0).Min());
-
-    private static SteadyVerdict Settled(SteadinessSeries series, int from, double tolerance)
+    /// <summary>A store that receives more than it can merge fails the load, even if its buffers hide that for minutes. Other ceilings
+    /// are estimates of what a run shows, so a load above one only has to pass for longer.</summary>
+    private SteadyVerdict WithCeilings(SteadyVerdict shown)
     {
-        if (!WarmupCut.TryFind([.. series.MeanFinality.Skip(from)], tolerance, out int cut))
-            return new SteadyVerdict(SteadyOutcome.Unsettled, "the warm-up lasts longer than half of the window");
-        if (cut > 0)
+        ExceededCeiling? exceeded = _experiment.Workload.Closed is null && Stated > 0 ? ExceededCeiling.At(_experiment, Stated) : null;
+        if (exceeded is not { SecondsToStall: { } seconds, Ceiling.Tps: var merged })
+            return exceeded is not null && shown.Outcome == SteadyOutcome.Sustained ? MayPass : shown;
+        SteadyVerdict stalls = Ended(seconds, Invariant($"the state store merges the changes of only {merged:0} transactions per second"));
+        // The growth that a run has shown tells better than the ceiling how long the load holds.
+        SteadyVerdict failure = shown switch
         {
-            double start = (from + cut) * series.StepSeconds;
-            return new SteadyVerdict(SteadyOutcome.Unsettled, Text($"the warm-up lasts {start:0.0} s")) { WarmupSeconds = start };
-        }
-        if (series.FirstHalfP95 is not { } first || series.SecondHalfP95 is not { } second)
-            return new SteadyVerdict(SteadyOutcome.Unsettled, "one half of the window has no transactions");
-        return Math.Abs(first - second) > Math.Max(HalvesTolerance * Math.Min(first, second), tolerance)
-            ? new SteadyVerdict(SteadyOutcome.Unsettled,
-                Text($"the p95 finality of the two halves of the window differs: {first:0.0} and {second:0.0} ms"))
-            : new SteadyVerdict(SteadyOutcome.Sustained, "");
+            { Outcome: SteadyOutcome.Overloaded, IsDoubtful: false } => shown with { Reason = stalls.Reason },
+            { Outcome: SteadyOutcome.Filling } => shown with { IsDoubtful = false },
+            _ => stalls with { IsDoubtful = shown.IsDoubtful },
+        };
+        return failure with { KeptUpTps = Math.Min(merged, shown.KeptUpTps ?? merged) };
     }
 
-    private static string Text(FormattableString text) => text.ToString(CultureInfo.InvariantCulture);
-}
+    /// <summary>Judges a share of bad answers against the share that is allowed.</summary>
+    private SteadyVerdict Within(double share, double allowed, SteadyVerdict failure) => share > allowed
+        ? failure with { IsDoubtful = share * Covered <= ShareDoubt * allowed }
+        : Passes with { IsDoubtful = share * ShareDoubt > allowed };
 
-/// <summary>How a system coped with a load.</summary>
-public enum SteadyOutcome
-{
-    /// <summary>The load is sustained and the service level holds.</summary>
-    Sustained,
+    /// <summary>What has no answer in a partial result may still get one.</summary>
+    private long UnderWay(Distribution answers) => _result.Partial ? answers.Unfinished : 0;
 
-    /// <summary>Transactions were refused, or arrived faster than they became final.</summary>
-    Overloaded,
-
-    /// <summary>The load can only last until something that fills slowly is full, or a node falls behind without end.</summary>
-    Filling,
-
-    /// <summary>The system keeps up with the load but misses the service level.</summary>
-    MissesServiceLevel,
-
-    /// <summary>Only a longer window can decide.</summary>
-    Unsettled,
-}
-
-/// <summary>An outcome and its reason.</summary>
-/// <param name="Outcome">The outcome.</param>
-/// <param name="Reason">Why the load was not sustained; empty when it was.</param>
-public sealed record SteadyVerdict(SteadyOutcome Outcome, string Reason)
-{
-    /// <summary>Whether a longer window may change the outcome.</summary>
-    public bool IsDoubtful { get; init; }
-
-    /// <summary>Whether the load failed because the backlog grew within the window.</summary>
-    public bool IsTrendOfBacklog { get; init; }
-
-    /// <summary>For <see cref="SteadyOutcome.Filling"/>: how long the load can last, in seconds. Null otherwise, and if a node lags
-    /// behind a log that is never compacted.</summary>
-    public double? HoldsForSeconds { get; init; }
-
-    /// <summary>For <see cref="SteadyOutcome.Unsettled"/>: how long the warm-up lasts, in seconds; null when that is not the
-    /// reason.</summary>
-    public double? WarmupSeconds { get; init; }
+    /// <summary>The throughput is a slope, which depends less than a count on where the window ends between two commits.</summary>
+    private SteadyVerdict Overloaded(string reason)
+    {
+        double[] final = [.. _series.Final.Skip(_from - 1).Select(count => (double)count)];
+        bool isEven = _period is null && final.Length > 2;
+        double keptUp = isEven ? BacklogTrend.Of(final, _series.StepSeconds).Slope : _result.Throughput.CommittedTps;
+        return new SteadyVerdict(SteadyOutcome.Overloaded, reason) { KeptUpTps = keptUp };
+    }
 }

@@ -205,6 +205,9 @@ public sealed record Probe(
     /// <summary>How the system coped with the load.</summary>
     public SteadyOutcome Outcome { get; init; }
 
+    /// <inheritdoc cref="SteadyVerdict.KeptUpTps"/>
+    public double? KeptUpTps { get; init; }
+
     /// <summary>Seconds until a buffer or limit is full at this load; null when nothing fills up.</summary>
     public double? HoldsForSeconds { get; init; }
 

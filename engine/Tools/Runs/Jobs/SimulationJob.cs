@@ -13,21 +13,31 @@ public sealed record SimulationJob(ExperimentDefinition Experiment) : IJob<RunRe
 {
     private static readonly RunIdentity Anywhere = new(ThisMachine.Version, new MachineEnvironment("", "", 0, ""));
 
-    /// <summary>When the run may end early, with a partial result. The instant depends only on the experiment.</summary>
-    public EarlyEnd End { get; init; }
+    /// <summary>When the run may end early.</summary>
+    public EarlyEnd End { get; init; } = EarlyEnd.Never;
 
     /// <inheritdoc/>
     public RunResult Run(CancellationToken cancellation)
     {
         using var stop = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
-        Func<RunProgress, bool>? mayEnd = RunWatch.For(End, Experiment);
-        RunResult result = SimulationRun.Execute(Experiment, Anywhere, mayEnd is null ? null : Watch, stop.Token).Result;
+        var recovery = new RecoveryWatch(Experiment);
+        RunResult result = End.Probe is { } length ? SimulationRun.Sample(Experiment, Anywhere, length.Looks(), IsEnough, stop.Token)
+            : SimulationRun.Execute(Experiment, Anywhere, End.AfterRecovery ? Watch : null, stop.Token).Result;
         cancellation.ThrowIfCancellationRequested();
-        return ResultCompletion.Complete(result, Experiment);
+        return ResultCompletion.Complete(result, End.Probe is null ? Experiment : ProbeLength.AsRun(Experiment, result));
+
+        bool IsEnough(RunResult soFar)
+        {
+            SteadyVerdict verdict = SteadyState.Judge(Experiment, ResultCompletion.Complete(soFar, Experiment), End.Probe);
+            // Nobody needs to know when the backlog of a failed load would be final.
+            if (verdict is { IsDoubtful: false, Outcome: not SteadyOutcome.Sustained })
+                stop.Cancel();
+            return !verdict.IsDoubtful;
+        }
 
         void Watch(RunProgress progress)
         {
-            if (mayEnd(progress))
+            if (recovery.HasRecoveredAt(progress))
                 stop.Cancel();
         }
     }

@@ -80,6 +80,7 @@ public sealed class SteadinessRecorder(RunWindow window)
         return new SteadinessSeries
         {
             StepSeconds = SteadinessSeries.SliceSeconds * _slicesPerSample,
+            WindowSeconds = window.Until(end).Length.Seconds,
             InFlight = [.. _inFlight],
             Final = [.. _final],
             MeanFinality =

@@ -16,9 +16,13 @@ internal sealed class ResultBuilder(SimulatedWorld world, RunIdentity identity, 
     private readonly Recorder _recorder = world.Recorder;
     private readonly VirtualTime _end = world.Kernel.Now;
 
-    public RunResult Build()
+    public RunResult Build() => Build(LossAudit.Run(world), world.Resources.Series());
+
+    /// <summary>The result of a run that goes on. It changes nothing in the world, so it lacks the audit and the resources.</summary>
+    public RunResult BuildSoFar() => Build(new AuditResult(0, 0, new Dictionary<(NodeId, long), long>()), resources: []);
+
+    private RunResult Build(AuditResult audit, IReadOnlyList<ResourceSeries> resources)
     {
-        AuditResult audit = LossAudit.Run(world);
         IReadOnlyList<ContainerFigures> containers = Containers();
         var figures = new RecordedFigures(_recorder);
         RunResult result = figures.Result(world.Experiment, identity, world.Window, _end, new WorldFigures(
@@ -33,7 +37,7 @@ internal sealed class ResultBuilder(SimulatedWorld world, RunIdentity identity, 
             Storage: Storage(figures.LongestStallMs(_end)),
             Health: world.Health.Figures(),
             Warnings: new RunWarnings(world, containers, operations).All(),
-            Resources: world.Resources.Series(),
+            Resources: resources,
             Faults: world.Faults.Spans(_end),
             OtherResources: [.. Volumes(containers), .. ApplyLanes(containers), .. world.Usage.Parts]));
         return result.With(operations) with

@@ -33,9 +33,14 @@ internal sealed class UsageRecorder : IKernelEvent
     /// <summary>The utilisation of single threads, links and the gateway in the window.</summary>
     public IEnumerable<Bottleneck> Parts => _partsAtStart is null ? [] : (_partsAtEnd ?? new PartUsage(_world)).Since(_partsAtStart);
 
+    /// <summary>The window ends now, before its planned end.</summary>
+    public void OnWindowClosed() => Fire(1);
+
     /// <inheritdoc/>
     public void Fire(long argument)
     {
+        if (_end is not null)
+            return;
         _world.Profiler?.OnEdgeOfWindow();
         if (argument == 0)
             (_start, _partsAtStart) = (UsageSnapshot.Of(_world), new PartUsage(_world));

@@ -100,6 +100,9 @@ internal sealed class SimulatedWorld : IDisposable
     /// <summary>The measurement window.</summary>
     public RunWindow Window { get; }
 
+    /// <summary>Whether the window has ended before the load.</summary>
+    public bool IsWindowCut => Window.End < VirtualTime.Zero + Experiment.LoadTime;
+
     /// <summary>The network.</summary>
     public VirtualNetwork Network { get; }
 
