@@ -1,3 +1,4 @@
+using Aurigraph.Experiment;
 using Aurigraph.Reports.Capacity.Judgement;
 using Aurigraph.Reports.Capacity.Wording;
 
@@ -42,8 +43,9 @@ internal sealed record FirstScreen(string Cause, string Remedy, string Condition
         if (!scenario.Capacity.NeedsBetterSettings || view.Study.Partial)
             return "";
         string? limiting = scenario.Capacity.Limit?.Resources.ElementAtOrDefault(0)?.Resource;
-        string[] keys = [.. scenario.Capacity.Ceilings.Where(c => c.Resource == limiting)
-            .SelectMany(c => c.Keys)];
+        bool isSigned = scenario.Capacity.Experiment.Crypto.Scheme != SignatureScheme.None;
+        string[] keys = [.. scenario.Capacity.Ceilings.Where(c => c.Resource == limiting).SelectMany(c => c.Keys)
+            .Where(key => isSigned || !key.Contains("crypto", StringComparison.Ordinal))];
         return "Other numbers of nodes, caches, batches and places for the balances were tried, and none helps."
             + (keys.Length == 0 ? "" : $" The limit depends on {LoadWords.List(keys)}.");
     }

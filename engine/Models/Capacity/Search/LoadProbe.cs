@@ -12,6 +12,10 @@ namespace Aurigraph.Capacity.Search;
 /// <param name="ServiceLevel">The conditions that a load must meet.</param>
 public sealed record LoadProbe(IProbeRunner Runner, IReadOnlyList<Threshold> ServiceLevel)
 {
+    /// <summary>A new store has almost nothing to merge. So a ledger that grows starts with the records of this many seconds of the load.
+    /// Later ages are a question for the horizon.</summary>
+    private const double AgeSeconds = 300;
+
     /// <summary>How much it must have seen before a load passes.</summary>
     public ProbeCare Care { get; init; } = ProbeCare.Usual;
 
@@ -28,9 +32,10 @@ public sealed record LoadProbe(IProbeRunner Runner, IReadOnlyList<Threshold> Ser
         ExperimentDefinition scenario, double rate, ulong seed, CancellationToken cancellation)
     {
         var target = new PlanTarget(rate, ServiceLevel);
-        var length = ProbeLength.Of(scenario, target, Care);
+        ExperimentDefinition aged = RecordLoad.After(scenario, rate * AgeSeconds);
+        var length = ProbeLength.Of(aged, target, Care);
         SteadyRun run = await new SteadyRunner(Runner, new EarlyEnd(length))
-            .RunAsync(scenario, rate, seed, length.Warmup, length.Most, ServiceLevel, cancellation).ConfigureAwait(false);
+            .RunAsync(aged, rate, seed, length.Warmup, length.Most, ServiceLevel, cancellation).ConfigureAwait(false);
         RunResult result = run.Result;
         SteadyVerdict verdict = SteadyState.Judge(run.Experiment, result, length);
         if (verdict.Outcome == SteadyOutcome.Sustained && InTheLongRun(scenario, run, target) is { } hidden)
@@ -46,7 +51,9 @@ public sealed record LoadProbe(IProbeRunner Runner, IReadOnlyList<Threshold> Ser
             TraceHash = result.TraceHash,
             VirtualSeconds = result.Wall.VirtualSeconds ?? 0,
         };
-        return (probe, run);
+        // A horizon counts from the scenario's own state.
+        Workload young = run.Experiment.Workload with { Accounts = scenario.Workload.Accounts };
+        return (probe, run with { Experiment = run.Experiment with { Workload = young } });
     }
 
     private string? InTheLongRun(ExperimentDefinition scenario, SteadyRun run, PlanTarget target) =>

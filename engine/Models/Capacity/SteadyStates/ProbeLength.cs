@@ -43,7 +43,7 @@ public sealed record ProbeLength(Duration Warmup, Duration FirstLook, Duration L
         double finality = LatencyFloor.WithAnyLeader(design, target.Tps).Finality(0.95);
         double longestCall = design.Workload.Mix?.Kinds.Max(kind => kind.CpuNs) / 1e9 ?? 0;
         double cold = design.StartsCold ? design.Warmup.Seconds : 0;
-        double stall = design.Pauses is not null || design.Storage.CheckpointInterval is not null ? StallSeconds : 0;
+        double stall = design.Pauses is not null || SecondsBetweenCheckpoints(design) > 0 ? StallSeconds : 0;
         Duration warmup = Whole(care.Seconds / 4, WarmupFinalities * finality, cold);
         Duration firstLook = LoadPeriods.Whole(design.Workload, Whole(Steps * finality, Steps * longestCall, stall));
         Duration plain = Whole(care.Seconds, care.Transactions / target.Tps, ForCheckpoints(design, target.Tps).Seconds);
@@ -80,8 +80,13 @@ public sealed record ProbeLength(Duration Warmup, Duration FirstLook, Duration L
         double filling = design.Deployment.Containers.Select(c => StoreModel.Of(design, c))
             .Where(store => store.HasStore && store.CheckpointNs(design.Costs.Node, tps * interval.Seconds) > interval.Nanoseconds)
             .Select(store => 2 * store.CheckpointTransactionsMax / tps).DefaultIfEmpty().Max();
-        return Whole(2 * filling, design.Storage.CheckpointInterval?.Seconds ?? 0);
+        return Whole(2 * filling, SecondsBetweenCheckpoints(design));
     }
+
+    /// <summary>The interval of whole checkpoints; 0 if there are none, or if each is a single write and so disturbs nothing.</summary>
+    private static double SecondsBetweenCheckpoints(ExperimentDefinition design) => design.Deployment.Containers
+        .Select(container => WholeCheckpoint.Of(design, container))
+        .FirstOrDefault(whole => whole?.Bytes > WholeCheckpoint.PieceBytes)?.Interval.Seconds ?? 0;
 
     /// <summary>The longest of some times, in whole seconds.</summary>
     private static Duration Whole(params double[] seconds) => Duration.FromSeconds(Math.Clamp(Math.Ceiling(seconds.Max()), 1, SecondsMax));
