@@ -21,6 +21,17 @@ public sealed class ProbeLengthTests
     }
 
     [Fact]
+    public void A_window_holds_two_of_the_checkpoints_that_changed_records_bring_forward()
+    {
+        ExperimentDefinition design = SampleRun.Network(1, "storage={ state: memory, checkpointInterval: 60s }", "workload.accounts.count=1K",
+            "workload.records.existing=1M", "workload.mix=[{ name: hold, share: 100%, writes: 0, records: { changes: 1, size: 500B } }]");
+        double period = StoreModel.Of(design, design.Deployment.Containers[0]).CheckpointTransactionsMax / 3_000;
+
+        Assert.InRange(period, 4, 25);
+        Assert.InRange(ProbeLength.Of(design, new PlanTarget(3_000, []), ProbeCare.Usual).Least.Seconds, 2 * period, (2 * period) + 1);
+    }
+
+    [Fact]
     public void The_looks_grow_by_half_and_one_is_at_the_shortest_window_that_can_pass()
     {
         var length = new ProbeLength(Duration.Zero, Duration.FromSeconds(1), Duration.FromSeconds(4), Duration.FromSeconds(12));

@@ -43,7 +43,7 @@ public sealed record ProbeLength(Duration Warmup, Duration FirstLook, Duration L
         double finality = LatencyFloor.WithAnyLeader(design, target.Tps).Finality(0.95);
         double longestCall = design.Workload.Mix?.Kinds.Max(kind => kind.CpuNs) / 1e9 ?? 0;
         double cold = design.StartsCold ? design.Warmup.Seconds : 0;
-        double stall = design.Pauses is not null || SecondsBetweenCheckpoints(design) > 0 ? StallSeconds : 0;
+        double stall = design.Pauses is not null || ToMeetCheckpoints(design, target.Tps) > 0 ? StallSeconds : 0;
         Duration warmup = Whole(care.Seconds / 4, WarmupFinalities * finality, cold);
         Duration firstLook = LoadPeriods.Whole(design.Workload, Whole(Steps * finality, Steps * longestCall, stall));
         Duration plain = Whole(care.Seconds, care.Transactions / target.Tps, ForCheckpoints(design, target.Tps).Seconds);
@@ -80,13 +80,21 @@ public sealed record ProbeLength(Duration Warmup, Duration FirstLook, Duration L
         double filling = design.Deployment.Containers.Select(c => StoreModel.Of(design, c))
             .Where(store => store.HasStore && store.CheckpointNs(design.Costs.Node, tps * interval.Seconds) > interval.Nanoseconds)
             .Select(store => 2 * store.CheckpointTransactionsMax / tps).DefaultIfEmpty().Max();
-        return Whole(2 * filling, SecondsBetweenCheckpoints(design));
+        return Whole(2 * filling, ToMeetCheckpoints(design, tps));
     }
 
-    /// <summary>The interval of whole checkpoints; 0 if there are none, or if each is a single write and so disturbs nothing.</summary>
-    private static double SecondsBetweenCheckpoints(ExperimentDefinition design) => design.Deployment.Containers
-        .Select(container => WholeCheckpoint.Of(design, container))
-        .FirstOrDefault(whole => whole?.Bytes > WholeCheckpoint.PieceBytes)?.Interval.Seconds ?? 0;
+    /// <summary>The seconds in which a run meets a whole checkpoint, or two of those that changed records bring forward. A checkpoint that
+    /// is a single write disturbs nothing, and does not count.</summary>
+    private static double ToMeetCheckpoints(ExperimentDefinition design, double tps) => design.Deployment.Containers.Max(container =>
+    {
+        if (WholeCheckpoint.Of(design, container) is not { Interval.Seconds: var interval } whole)
+            return 0;
+        if (whole.Bytes > WholeCheckpoint.PieceBytes)
+            return interval;
+        var store = StoreModel.Of(design, container);
+        double period = Math.Min(interval, store.CheckpointTransactionsMax / tps);
+        return period * tps * store.StateBytesPerTransaction > WholeCheckpoint.PieceBytes ? Math.Min(interval, 2 * period) : 0;
+    });
 
     /// <summary>The longest of some times, in whole seconds.</summary>
     private static Duration Whole(params double[] seconds) => Duration.FromSeconds(Math.Clamp(Math.Ceiling(seconds.Max()), 1, SecondsMax));
