@@ -103,7 +103,8 @@ internal static class OrderTables
             Row("Committed TPS", $"{NumberFormat.Count(design.Target.Tps)} offered", run => run.Throughput.CommittedTps,
                 tps => Tps(tps), -1),
             Row("Finality, p95", limit, run => run.Finality.P95 ?? 0, ms => NumberFormat.Milliseconds(ms), 1),
-            Row("Memory of the fullest container", "100 %", run => run.Containers.Max(c => (double)c.MemoryPeak / c.MemoryLimit),
+            Row("Memory of the fullest container", "100 %",
+                run => run.Containers.Max(c => OrderWords.MemoryUsed(design.Trial!, c) / c.MemoryLimit),
                 share => NumberFormat.Percent(share), 1),
         ];
         return new ReportTable("predictions", "What to expect", whole is null ? "calculated, and not simulated" : "simulated",

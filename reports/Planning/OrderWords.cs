@@ -2,6 +2,7 @@ using Aurigraph.Capacity.Hardware;
 using Aurigraph.Capacity.Orders;
 using Aurigraph.Capacity.Planning;
 using Aurigraph.Experiment;
+using Aurigraph.Measurement;
 using Aurigraph.Reports.Text;
 using Aurigraph.Units;
 
@@ -93,13 +94,15 @@ public static class OrderWords
         return string.Join(' ', new[] { protocol, finding, ClientStreams.Advice(e, design.Target.Tps) }.OfType<string>());
     }
 
-    /// <summary>How much memory the fullest container of each role uses. A simulation ends long before a large cache is full, so the
-    /// horizon counts too.</summary>
+    /// <summary>The bytes that a container uses. A simulation ends long before a large cache is full, so the horizon counts too.</summary>
+    internal static double MemoryUsed(DesignTrial trial, ContainerFigures container) =>
+        Math.Max(container.MemoryPeak, trial.Horizon?.Memory.FirstOrDefault(outlook => outlook.Container == container.Id)?.Bytes ?? 0);
+
+    /// <summary>How much memory the fullest container of each role uses.</summary>
     internal static string Memory(Plan design) => design.Trial is not { } trial ? "" : string.Join("; ",
         from container in trial.Experiment.Deployment.Containers
         join figures in trial.Result.Containers on container.Id equals figures.Id
-        let later = trial.Horizon?.Memory.FirstOrDefault(outlook => outlook.Container == container.Id)?.Bytes ?? 0
-        group (Used: Math.Max(figures.MemoryPeak, later), Limit: figures.MemoryLimit) by container.Role into role
+        group (Used: MemoryUsed(trial, figures), Limit: figures.MemoryLimit) by container.Role into role
         let fullest = role.MaxBy(memory => memory.Used)
         select $"{role.Key.ToString().ToLowerInvariant()} containers use {NumberFormat.Bytes(fullest.Used)} of "
             + NumberFormat.Bytes(fullest.Limit));

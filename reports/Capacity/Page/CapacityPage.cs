@@ -62,7 +62,7 @@ internal static class CapacityPage
         { Css = "three" };
         yield return DecisionTables.Overview(view);
         foreach (StudyCase asked in view.Study.Cases.Where(row => row.IsAsked))
-            yield return Answer("What if", CaseWords.Sentence(asked));
+            yield return Answer("What if", CaseWords.Sentence(asked).Replace("`", "", StringComparison.Ordinal));
         (string, string)? plan = view.Study.Search is null ? null : ("See the plan.", OtherHardware.PageName);
         string aside = plan is not null && StepWords.ReachTarget(view) ? "The study also looked for a design on other machines." : "";
         if ($"{screen.Hardware} {aside}".Trim() is { Length: > 0 } hardware)

@@ -30,7 +30,8 @@ internal static class CaseBars
             narrow => Draw(rows, subject.Need, narrow));
     }
 
-    private static double? Aged(ScenarioCapacity? design) => design is null ? null : AgedLimit.Of(design)?.Tps;
+    private static double? Aged(ScenarioCapacity? design) =>
+        design is not null && AgedLimit.Of(design) is { Tps: var tps } ? tps > 0 ? LoadWords.Rounded(tps) : 0 : null;
 
     private static double Written(StudyCase row) => Aged(row.Written) ?? row.Tps ?? 0;
 

@@ -6,7 +6,10 @@ namespace Aurigraph.Reports.Capacity.Wording;
 internal static class LoadWords
 {
     /// <summary>Two significant digits: "7,400".</summary>
-    public static string About(double tps) => NumberFormat.Count(Math.Round(tps / Step(tps)) * Step(tps));
+    public static string About(double tps) => NumberFormat.Count(Rounded(tps));
+
+    /// <summary>The number that <see cref="About"/> writes.</summary>
+    public static double Rounded(double tps) => Math.Round(tps / Step(tps)) * Step(tps);
 
     /// <summary>Two significant digits, rounded up: "at most 7,500".</summary>
     public static string AtMost(double tps) => $"at most {NumberFormat.Count(Math.Ceiling((tps / Step(tps)) - 1e-9) * Step(tps))}";

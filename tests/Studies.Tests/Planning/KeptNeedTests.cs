@@ -121,6 +121,19 @@ public sealed class KeptNeedTests
     }
 
     [Fact]
+    public void A_costlier_choice_does_not_seem_to_save_what_an_order_has_beyond_the_formulas()
+    {
+        LoadedScenario scenario = Load(Plain);
+        Planner planner = new PlanStudy(scenario, new PlanTarget(1_000, []), OnAws with { IsForOrder = true }).Planner;
+        Plan enlarged = Cheapest(scenario, 100_000, OnAws) with { Target = planner.Target };
+
+        Order order = new Alternatives(scenario, planner, new Order(enlarged, null!, null)).Add();
+
+        Assert.NotEmpty(order.Choices);
+        Assert.All(order.Choices, choice => Assert.InRange(choice.Total!.Value, enlarged.Bill.Total, double.MaxValue));
+    }
+
+    [Fact]
     public void A_gateway_gets_its_reserve_once()
     {
         LoadedScenario pay = Load(Plain with { Zones = 3 }, "workload.client.protocol=http", "workload.queries.perTransaction=2");
