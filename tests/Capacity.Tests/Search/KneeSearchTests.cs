@@ -114,6 +114,10 @@ public sealed class KneeSearchTests
 
     private static Task<FoundKnee> FindAsync(ScriptedRunner runner, double guess, double resolution = KneeSearch.UsualResolution,
         double lowest = 1, double highest = 1e6, bool isThorough = false) =>
-        new KneeSearch(new LoadProbe(runner, []), new ProbeLog(), resolution) { Lowest = lowest, Highest = highest, IsThorough = isThorough }
-            .FindAsync(Scenario, 1, guess, CancellationToken.None);
+        new KneeSearch(new LoadProbe(runner, []), new ProbeLog(), resolution)
+        {
+            Lowest = lowest,
+            Highest = highest,
+            IsThorough = isThorough,
+        }.FindAsync(Scenario, 1, guess, CancellationToken.None);
 }

@@ -108,7 +108,8 @@ public sealed class KnownAnswerTests
     }
 
     private const string Merging = """
-        storage: { engine: rocksdb, cache: 200MB, dataSize: 100MB, compression: none, writeAmplification: 11, writeBuffer: 64MB, mergeThreads: 1 }
+        storage: { engine: rocksdb, cache: 200MB, dataSize: 100MB, compression: none, writeAmplification: 11, writeBuffer: 64MB,
+          mergeThreads: 1 }
         costs: { base: free, stateBytesPerTransaction: 1KB, storeMergePerByte: 100ns }
         """;
 }

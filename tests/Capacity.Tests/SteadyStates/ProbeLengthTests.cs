@@ -23,8 +23,9 @@ public sealed class ProbeLengthTests
     [Fact]
     public void A_window_holds_two_of_the_checkpoints_that_changed_records_bring_forward()
     {
-        ExperimentDefinition design = SampleRun.Network(1, "storage={ state: memory, checkpointInterval: 60s }", "workload.accounts.count=1K",
-            "workload.records.existing=1M", "workload.mix=[{ name: hold, share: 100%, writes: 0, records: { changes: 1, size: 500B } }]");
+        ExperimentDefinition design = SampleRun.Network(1, "storage={ state: memory, checkpointInterval: 60s }",
+            "workload.accounts.count=1K", "workload.records.existing=1M",
+            "workload.mix=[{ name: hold, share: 100%, writes: 0, records: { changes: 1, size: 500B } }]");
         double period = StoreModel.Of(design, design.Deployment.Containers[0]).CheckpointTransactionsMax / 3_000;
 
         Assert.InRange(period, 4, 25);

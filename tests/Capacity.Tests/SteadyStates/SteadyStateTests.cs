@@ -104,7 +104,8 @@ public sealed class SteadyStateTests
         long[] bursts = [.. Enumerable.Range(0, 110).Select(sample => sample >= 20 && (sample - 20) % 45 is > 20 and < 40 ? 5_000L : 100)];
         var length = new ProbeLength(Seconds(2), Seconds(4.5), Seconds(9), Seconds(27)) { Period = Seconds(4.5) };
 
-        SteadyVerdict verdict = SteadyState.Judge(Experiment, Steady with { Steadiness = Steady.Steadiness! with { InFlight = bursts } }, length);
+        SteadyVerdict verdict =
+            SteadyState.Judge(Experiment, Steady with { Steadiness = Steady.Steadiness! with { InFlight = bursts } }, length);
 
         Assert.Equal((SteadyOutcome.Sustained, false), (verdict.Outcome, verdict.IsDoubtful));
     }
@@ -152,7 +153,8 @@ public sealed class SteadyStateTests
     [Fact]
     public void A_load_above_another_ceiling_passes_only_in_the_longest_window()
     {
-        SteadyVerdict verdict = SteadyState.Judge(Experiment with { Costs = Experiment.Costs with { ApplyPerTransactionNs = 2e6 } }, Steady);
+        SteadyVerdict verdict =
+            SteadyState.Judge(Experiment with { Costs = Experiment.Costs with { ApplyPerTransactionNs = 2e6 } }, Steady);
 
         Assert.Equal((SteadyOutcome.Sustained, true), (verdict.Outcome, verdict.IsDoubtful));
     }

@@ -12,8 +12,8 @@ namespace Aurigraph.Capacity.Search;
 /// <param name="ServiceLevel">The conditions that a load must meet.</param>
 public sealed record LoadProbe(IProbeRunner Runner, IReadOnlyList<Threshold> ServiceLevel)
 {
-    /// <summary>A new store has almost nothing to merge. So a ledger that grows starts with the records of this many seconds of the load.
-    /// Later ages are a question for the horizon.</summary>
+    /// <summary>A new store has almost nothing to merge. So a ledger that grows starts with the records that the load adds in this many
+    /// seconds. The number is a choice, not a measurement; the horizon covers later ages.</summary>
     private const double AgeSeconds = 300;
 
     /// <summary>How much it must have seen before a load passes.</summary>

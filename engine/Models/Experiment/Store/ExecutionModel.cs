@@ -14,7 +14,7 @@ public readonly record struct ExecutionModel(double SerialNs, double ParallelNs,
     /// <summary>All of the time, in nanoseconds.</summary>
     public double TotalNs => SerialNs + ParallelNs;
 
-    /// <summary>Whether <see cref="HotNs"/> is that of the hottest record, which is then hotter than any account.</summary>
+    /// <summary>Whether <see cref="HotNs"/> comes from a record, because the hottest record is hotter than any account.</summary>
     public bool IsHotRecord { get; init; }
 
     /// <summary>What the transactions of <see cref="HotNs"/> change: "account" or "record".</summary>

@@ -20,7 +20,7 @@ internal static class NetworkWords
     private static readonly (Duration Timeout, Duration Heartbeat) DistantTimers =
         (Duration.FromSeconds(1), Duration.FromMilliseconds(100));
 
-    /// <summary>A network without links of its own keeps those of the scenario. One with other regions spreads the containers.</summary>
+    /// <summary>A network without links keeps the scenario's links. A network with other regions spreads the containers.</summary>
     /// <exception cref="QuestionException">The containers cannot be spread.</exception>
     public static IEnumerable<string> Network(LoadedScenario scenario, string name)
     {
