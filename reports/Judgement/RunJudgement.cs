@@ -1,4 +1,5 @@
 using Aurigraph.Capacity.Ceilings;
+using Aurigraph.Capacity.SteadyStates;
 using Aurigraph.Experiment;
 using Aurigraph.Measurement;
 using Aurigraph.Reports.Text;
@@ -70,6 +71,16 @@ internal static class RunJudgement
         result.Mode != "live" && Finding(result) == RunFinding.Committed && IsCarried(result)
         && Math.Min(result.Throughput.CommittedTps, result.Throughput.OfferedTps) is > 0 and double tps
             ? ExceededCeiling.At(experiment, tps) : null;
+
+    /// <summary>Why a load that was committed does not count as sustained by the judgement of a capacity study; null if it does. That
+    /// judgement needs an undisturbed window with an open load.</summary>
+    public static SteadyVerdict? Objection(RunResult result, ExperimentDefinition experiment)
+    {
+        bool isUndisturbed = result is { Partial: false, Faults: [], Steadiness.InFlight.Count: > 0 }
+            && experiment.Workload.Closed is null && ShortWarmup.Of(result, experiment) is null;
+        return isUndisturbed && Finding(result) == RunFinding.Committed && IsCarried(result)
+            && SteadyState.Judge(experiment, result) is { Outcome: not SteadyOutcome.Sustained } verdict ? verdict : null;
+    }
 
     /// <summary>Whether the nodes kept up with the queries, if there are any.</summary>
     public static bool AnswersQueries(RunResult result) => result.Queries?.Reaches(LoadShares.Carried) ?? true;

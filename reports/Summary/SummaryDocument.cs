@@ -325,10 +325,12 @@ public static class SummaryDocument
         ["appliedIndex"] = node.AppliedIndex,
         ["lagMs"] = new JsonObject
         {
+            ["p50"] = Number(node.LagMs.P50),
             ["p95"] = Number(node.LagMs.P95),
             ["max"] = Number(node.LagMs.Max),
             ["notApplied"] = node.LagMs.NotApplied,
-            ["isAtLeast"] = List<string>([.. node.LagMs.P95IsAtLeast ? ["p95"] : Array.Empty<string>(),
+            ["isAtLeast"] = List<string>([.. node.LagMs.P50IsAtLeast ? ["p50"] : Array.Empty<string>(),
+                .. node.LagMs.P95IsAtLeast ? ["p95"] : Array.Empty<string>(),
                 .. node.LagMs.MaxIsAtLeast ? ["max"] : Array.Empty<string>()], text => JsonValue.Create(text)),
         },
     };

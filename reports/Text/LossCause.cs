@@ -54,6 +54,8 @@ internal static class LossCause
             LossReason.Standstill => $"nothing was committed for {NumberFormat.Elapsed(result.Consensus.StandstillMs)} of "
                 + $"{NumberFormat.Span(ResultCompletion.ObservedSeconds(result, experiment))} "
                 + $"({StandstillCause.OfLongest(result, experiment)})",
+            LossReason.Resource when result.Bottleneck is { Resource: not "window", Utilisation: < Saturated } busiest =>
+                $"{Remainder(t)}, although no resource was full on average ({Use(busiest)})",
             LossReason.Resource => Use(result.Bottleneck),
             LossReason.Fault => $"a fault was in force ({LongFault(result, experiment)!.Text}) and {Remainder(t)}",
             LossReason.StoreStalled => "a state store could not write and merge fast enough, and stalled for "

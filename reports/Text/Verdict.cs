@@ -1,4 +1,5 @@
 using Aurigraph.Capacity.Ceilings;
+using Aurigraph.Capacity.SteadyStates;
 using Aurigraph.Experiment;
 using Aurigraph.Experiment.Faults;
 using Aurigraph.Measurement;
@@ -24,16 +25,17 @@ public sealed record Verdict(string Sentence, string Beneath, bool Holds)
         ArgumentNullException.ThrowIfNull(result);
         ArgumentNullException.ThrowIfNull(experiment);
         string system = SystemName.Of(experiment);
-        ExceededCeiling? exceeded = RunJudgement.Exceeded(result, experiment);
+        string? objection = RunJudgement.Exceeded(result, experiment) is { } exceeded ? NotLasting(exceeded)
+            : RunJudgement.Objection(result, experiment) is { } judged ? NotSustained(judged) : null;
         // A run that was stopped leaves the plan undecided, like its thresholds.
         string sentence = RunJudgement.IsUnmeasured(result, experiment)
             ? "The run was interrupted before anything could be measured."
-            : Cut(result) + Plan(result, experiment) + ScaleModelText.Lead(result.Slowdown) + Main(result, system, experiment, exceeded)
-                + Retries(result.Throughput) + Standstill(result, experiment) + UnusedRegions(experiment);
+            : Cut(result) + Plan(result, experiment) + ScaleModelText.Lead(result.Slowdown) + Main(result, system, experiment, objection)
+                + Retries(result.Throughput) + Standstill(result, experiment) + CatchUp.Sentence(result) + UnusedRegions(experiment);
         string[] details =
             [Cause(result), Thresholds(result), Unchecked(result, experiment), Undecided(result), Omitted(result), Next(result)];
         string beneath = string.Join(' ', details.Where(s => s.Length > 0));
-        return new Verdict(NamedApplication.After(sentence, experiment), beneath, RunJudgement.Holds(result) && exceeded is null);
+        return new Verdict(NamedApplication.After(sentence, experiment), beneath, RunJudgement.Holds(result) && objection is null);
     }
 
     /// <summary>Such a run would otherwise pass for a test of long distances.</summary>
@@ -51,7 +53,7 @@ public sealed record Verdict(string Sentence, string Beneath, bool Holds)
     private static string Plan(RunResult result, ExperimentDefinition experiment) =>
         RunJudgement.WaitedForLeader(result, experiment) ? ShortWarmup.Of(result, experiment)!.Sentence + " " : "";
 
-    private static string Main(RunResult result, string system, ExperimentDefinition experiment, ExceededCeiling? exceeded)
+    private static string Main(RunResult result, string system, ExperimentDefinition experiment, string? objection)
     {
         Throughput t = result.Throughput.ForClients();
         (string committed, string offered) = (NumberFormat.Short(t.CommittedTps), NumberFormat.Short(t.OfferedTps));
@@ -74,7 +76,7 @@ public sealed record Verdict(string Sentence, string Beneath, bool Holds)
             RunFinding.QueriesUnanswered => $"{subject} committed {committed} TPS, but answered only {QueryWords.Rates(result.Queries!)}."
                 + NotFinal(result) + FullDisks(result),
             _ when fails => $"{subject} committed {committed} {ofOffered}.{NotFinal(result)}{FullDisks(result)}",
-            _ => Sustained(result, experiment, system, exceeded) + FullDisks(result)
+            _ => Sustained(result, experiment, system, objection) + FullDisks(result)
                 + (result.Stranded is { } stranded && result.FullDisks.Count == 0 ? $" But {stranded.Finding}" : ""),
         };
     }
@@ -106,7 +108,7 @@ public sealed record Verdict(string Sentence, string Beneath, bool Holds)
             + $"{(killed == 1 ? "was" : "were")} killed ({NumberFormat.Plural(RunJudgement.Kills(result), "kill")})";
     }
 
-    private static string Sustained(RunResult result, ExperimentDefinition experiment, string system, ExceededCeiling? exceeded)
+    private static string Sustained(RunResult result, ExperimentDefinition experiment, string system, string? objection)
     {
         Throughput t = result.Throughput.ForClients();
         string edge = RatesLookEqual(t)
@@ -117,10 +119,16 @@ public sealed record Verdict(string Sentence, string Beneath, bool Holds)
             ? $" (less than the {NumberFormat.Short(t.OfferedTps)} offered, because some became final after the window)"
             : "";
         string carried = $"{NumberFormat.Short(t.CommittedTps)} TPS{edge} and {Losses(t)}";
-        string finding = exceeded is null ? $"{system} sustained {carried}" : $"{system} committed {carried}, but {NotLasting(exceeded)}";
+        string finding = objection is null ? $"{system} sustained {carried}" : $"{system} committed {carried}, but {objection}";
         return $"{finding}. 95 % of the transactions were final within {Bound.Of(result.Finality, "p95")}."
             + $"{Failures(t)}{Resent(t, experiment)}{NotFinal(result)}";
     }
+
+    private static string NotSustained(SteadyVerdict judged) => judged.Outcome switch
+    {
+        SteadyOutcome.MissesServiceLevel or SteadyOutcome.Undecided => judged.Reason,
+        _ => $"{(judged.IsDoubtful ? "it may not" : "it does not")} sustain that load ({judged.Reason})",
+    };
 
     private static string NotLasting(ExceededCeiling exceeded)
     {

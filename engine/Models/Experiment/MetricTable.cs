@@ -202,7 +202,7 @@ public static class MetricTable
         Memory(all, MetricScope.Node);
         Add(all, MetricScope.Node, "", MetricUnit.Bytes, "egressBytes", "ingressBytes");
         Add(all, MetricScope.Node, "", MetricUnit.Count, "appliedIndex");
-        Add(all, MetricScope.Node, "lagMs", MetricUnit.Milliseconds, "p95", "max");
+        Add(all, MetricScope.Node, "lagMs", MetricUnit.Milliseconds, "p50", "p95", "max");
         Add(all, MetricScope.Node, "lagMs", MetricUnit.Count, "notApplied");
     }
 

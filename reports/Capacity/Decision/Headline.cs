@@ -52,7 +52,7 @@ internal static class Headline
         IReadOnlyList<Standing> all = Standing.Of(view.Study);
         string enough = subject.AtBest?.Decision.Verdict == GoVerdict.GoIf ? "may be enough" : "are enough";
         string outlook = subject.Capacity.Tuned?.RecommendedTps >= subject.Need ? $", but other settings on the same hardware {enough}"
-            : view.Scenarios.All(s => s.Capacity.Tuned is null) ? ", and other settings do not help" : "";
+            : view.Scenarios.All(s => s.Capacity is { Tuned: null, IsLimitedByCalls: false }) ? ", and other settings do not help" : "";
         Standing standing = all.First(s => s.Name == subject.Capacity.Name);
         return subject.Capacity.Outcome == CapacityOutcome.Unbounded
             ? $"{subject.Label} sustains at least {LoadWords.About(standing.Tps)} TPS. The search ended there, below the planned load."

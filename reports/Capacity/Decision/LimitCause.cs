@@ -11,8 +11,13 @@ namespace Aurigraph.Reports.Capacity.Decision;
 internal static class LimitCause
 {
     /// <summary>The cause; empty if the search found no limit.</summary>
-    public static string Of(ScenarioView scenario) => scenario.Capacity switch
+    public static string Of(ScenarioView scenario) => scenario.Capacity.UndecidedUpTo is null ? OfLimit(scenario)
+        : $"{OfLimit(scenario)} {CapacityWords.Capital(Closed(scenario.Capacity.Remark))}";
+
+    private static string OfLimit(ScenarioView scenario) => scenario.Capacity switch
     {
+        { IsLimitedByCalls: true, UndecidedUpTo: { } high, Limit: { } limit } =>
+            $"Long calls are the limit: at {NumberFormat.Count(high)} TPS, {Closed(limit.EndedBy)}",
         { Limit: { Kind: LimitKind.Resource } limit } => OfResource(scenario.Capacity, limit),
         { Limit.Kind: LimitKind.ServiceLevel } =>
             $"The service level is the limit, and more hardware hardly moves it.{Above(scenario.Capacity.Limit)}",

@@ -26,13 +26,15 @@ internal static class SettingsWords
     public static string Changes(ScenarioView scenario, BestSettings best) =>
         LoadWords.List([.. Phrases(scenario.Capacity.Experiment, best.Experiment).DefaultIfEmpty("other settings")]);
 
-    /// <summary>What it costs in validators, in one sentence; empty if their number stays.</summary>
+    /// <summary>What it costs in validators, and what keeping them costs; empty if their number stays.</summary>
     public static string Validators(ScenarioView scenario, BestSettings best)
     {
         (int before, int after) = (Count(scenario.Capacity.Experiment, NodeRole.Validator), Count(best.Experiment, NodeRole.Validator));
         int containers = Tolerance.OfQuorum(best.Experiment, LossUnit.Container);
         string spare = containers == 0 ? "" : $", and {NumberFormat.WordInside(containers)} of their containers may fail";
-        return after >= before ? "" : $"Only {after} of {before} validators remain{spare}.";
+        string kept = best.WithAllValidatorsTps is > 0 and double tps
+            ? $" With all {before}, formulas give at most {LoadWords.About(tps)} TPS." : "";
+        return after >= before ? "" : $"Only {after} of {before} validators remain{spare}.{kept}";
     }
 
     /// <summary>Everything that the settings give up, as sentences.</summary>
@@ -62,8 +64,10 @@ internal static class SettingsWords
             yield return "larger batches";
         if (now.Consensus.AppendDelay != best.Consensus.AppendDelay)
             yield return best.Consensus.AppendDelay == Duration.Zero ? "immediate replication" : "replication in larger steps";
-        if (now.Network.Window != best.Network.Window || now.Mempool.MaxBytes != best.Mempool.MaxBytes)
-            yield return "larger mempools and windows";
+        if (now.Network.Window != best.Network.Window)
+            yield return "larger network windows";
+        if (now.Mempool.MaxBytes != best.Mempool.MaxBytes)
+            yield return "larger mempools";
         if (Differs(c => c.WriteBuffer))
             yield return best.Deployment.Containers[0].WriteBuffer < now.Deployment.Containers[0].WriteBuffer ? "smaller write buffers"
                 : "larger write buffers";

@@ -19,8 +19,8 @@ internal static class StepWords
     public static string Sentence(StepToTarget step) =>
         $"{CapacityWords.Capital(Action(step))}: {NumberFormat.Count(step.Design.SustainedTps)} TPS.";
 
-    /// <summary>The steps of a study in one sentence, each with the load that also recovers from a restart; empty if there are
-    /// none.</summary>
+    /// <summary>The steps of a study in one sentence, each with the load that also recovers from a restart, and what the last
+    /// gives up beyond the best settings. Empty if there are none.</summary>
     public static string Summary(StudyView view)
     {
         string[] steps =
@@ -28,7 +28,10 @@ internal static class StepWords
             .. view.Study.Steps.Index().Where(step => step.Item.Design.RecommendedTps > 0).Select(step =>
                 $"{NumberFormat.Count(step.Item.Design.RecommendedTps)} TPS with {Thing(step.Item)}{(step.Index > 0 ? " too" : "")}"),
         ];
-        return steps.Length == 0 ? "" : $"You can run {string.Join(", and ", steps)}.";
+        if (steps.Length == 0)
+            return "";
+        string[] lost = [.. view.Study.Steps[^1].Design.GivesUp.Except(view.Subject?.Capacity.Tuned?.GivesUp ?? [])];
+        return $"You can run {string.Join(", and ", steps)}.{(lost.Length == 0 ? "" : $" Then {LoadWords.List(lost)}.")}";
     }
 
     /// <summary>Whether the best settings or a step make the planned load of the subject safe.</summary>

@@ -126,6 +126,7 @@ public static partial class CapacityDocument
         ["remark"] = scenario.Remark,
         ["kneeTps"] = scenario.Knee is { } knee
             ? new JsonObject { ["low"] = Number(knee.Low), ["mid"] = Number(knee.Mid), ["high"] = Number(knee.High) } : null,
+        ["undecidedUpToTps"] = Number(scenario.UndecidedUpTo),
         ["likelyTps"] = Of(scenario.Likely),
         ["likelyOnStatedHardwareTps"] = Of(view.Error),
         ["recoveringTps"] = Number(scenario.RecoveringTps),

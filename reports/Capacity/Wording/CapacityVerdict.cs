@@ -82,7 +82,7 @@ internal sealed record CapacityVerdict(string Sentence, string Measurement, stri
         };
     }
 
-    private static string Given(RelaxationGain gain) => string.Join(" and ", gain.Resource.Split(" + ").Select(CapacityWords.Resource));
+    private static string Given(RelaxationGain gain) => string.Join(" and ", gain.Resources.Select(CapacityWords.Resource));
 
     private static string Closed(string sentence) => sentence.TrimEnd().TrimEnd('.') + ".";
 }

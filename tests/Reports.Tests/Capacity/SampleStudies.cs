@@ -162,8 +162,8 @@ internal static class SampleStudies
             ],
             Limit = new KneeLimit(LimitKind.Resource, [new LimitingResource(Resources.HostCpu, "host-1", closedForm, 0.97)],
                 "the backlog grows by 300 transactions a second"),
-            Gains = [new RelaxationGain("host-cores", 1.25, knee * 1.24, 0.24),
-                new RelaxationGain("disk-bandwidth", 1.25, knee * 1.004, 0.004), new RelaxationGain("apply", 1.25, knee, 0)],
+            Gains = [new RelaxationGain(["host-cores"], 1.25, knee * 1.24, 0.24),
+                new RelaxationGain(["disk-bandwidth"], 1.25, knee * 1.004, 0.004), new RelaxationGain(["apply"], 1.25, knee, 0)],
             Inputs =
             [
                 new InputEffect("applyPerTransaction", "4 µs", 0.25, knee * 0.83, knee * 1.17),
@@ -354,7 +354,7 @@ internal static class SampleStudies
                     Remark = Hostile,
                     Ceilings = [Ceiling(Hostile, Hostile, 10, Hostile) with { Law = Hostile }],
                     Limit = new KneeLimit(LimitKind.Resource, [new LimitingResource(Hostile, Hostile, 10, 1)], Hostile),
-                    Gains = [new RelaxationGain(Hostile, 1.25, 70_000, 0.1)],
+                    Gains = [new RelaxationGain([Hostile], 1.25, 70_000, 0.1)],
                     Inputs = [new InputEffect(Hostile, Hostile, 0.5, 50_000, 70_000)],
                     CheapestChange = Hostile,
                     ClaimMode = [new ClaimModeAnswer(Hostile, 1)],

@@ -7,7 +7,7 @@ namespace Aurigraph.Capacity.Ceilings;
 /// validator can win an election, so a design must meet its limits with a leader there.</summary>
 internal sealed class FarLeaders
 {
-    /// <summary>A guess: a region counts as far if its distance is at least this share of the longest.</summary>
+    /// <summary>A guess: regions are alike if the shortest distance is at least this share of the longest.</summary>
     private const double DistanceShareMin = 0.95;
 
     // One place for each region that has validators, the slowest first.
@@ -21,6 +21,10 @@ internal sealed class FarLeaders
     /// <summary>The region of that leader; null if its container names none.</summary>
     public string? Region => RegionOf(Farthest);
 
+    /// <summary>A validator in the slowest region that can lead; none if no region can.</summary>
+    public NodeId Electable =>
+        _places.Select(place => place.Layout).Where(CanLead).Select(layout => layout.Containers[layout.Leader].Nodes[0]).FirstOrDefault();
+
     /// <summary>Returns null if it does not matter which region leads.</summary>
     public static FarLeaders? Of(ExperimentDefinition experiment)
     {
@@ -29,23 +33,20 @@ internal sealed class FarLeaders
         if (leaders.Length < 2)
             return null;
         IEnumerable<Layout> layouts = leaders.Select(leader => new Layout(experiment, leader));
-        var far = new FarLeaders([.. layouts.Select(layout => (layout, Seconds: Distance(layout))).OrderByDescending(p => p.Seconds)]);
-        return far.IsFar(far._places[^1].Distance) ? null : far;
+        (Layout Layout, double Distance)[] places =
+            [.. layouts.Select(layout => (layout, Seconds: Distance(layout))).OrderByDescending(place => place.Seconds)];
+        return places[^1].Distance >= DistanceShareMin * places[0].Distance ? null : new FarLeaders(places);
     }
 
-    /// <summary>Whether a leader at a distance in seconds is about as slow as the slowest.</summary>
-    public bool IsFar(double distance) => distance >= DistanceShareMin * _places[0].Distance;
+    /// <summary>A candidate gives up after an election timeout. A leader that checks its quorum steps down after the shortest.</summary>
+    private static bool CanLead(Layout layout) => layout.Experiment.Consensus is var consensus
+        && VoteSeconds(layout) < (consensus.CheckQuorum ? consensus.ElectionTimeoutMin : consensus.ElectionTimeoutMax).Seconds;
 
-    /// <summary>The distance of a leader in the region of a validator, in seconds.</summary>
-    public double DistanceOf(NodeId validator)
-    {
-        string? region = Farthest.Experiment.Deployment.ContainerOf(validator).Region;
-        return _places.First(place => RegionOf(place.Layout) == region).Distance;
-    }
+    private static double VoteSeconds(Layout layout) => LatencyFloor.Of(layout, tps: 1).Ordering;
 
     private static string? RegionOf(Layout layout) => layout.Containers[layout.Leader].Region;
 
     /// <summary>Seconds for the round trips from the leader to its quorum, and to the most distant admitting node.</summary>
-    private static double Distance(Layout layout) => LatencyFloor.Of(layout, tps: 1).Ordering
-        + layout.Origins.Max(origin => layout.RoundTrip(origin.Container, layout.Leader));
+    private static double Distance(Layout layout) =>
+        VoteSeconds(layout) + layout.Origins.Max(origin => layout.RoundTrip(origin.Container, layout.Leader));
 }

@@ -11,12 +11,6 @@ namespace Aurigraph.Capacity.Ceilings;
 /// rate.</param>
 internal sealed record LongCalls(IReadOnlyList<TransactionKind> Kinds, double Tps)
 {
-    /// <summary>No window waits longer than this for rare calls.</summary>
-    private const double WindowSecondsMax = 300;
-
-    /// <summary>The number of calls in a window then varies by about a fifth.</summary>
-    private const double SeenMin = 30;
-
     public static LongCalls None { get; } = new([], 0);
 
     public static LongCalls Of(ExperimentDefinition experiment, double tps) =>
@@ -37,28 +31,6 @@ internal sealed record LongCalls(IReadOnlyList<TransactionKind> Kinds, double Tp
         }
         return wait;
     }
-
-    /// <summary>Seconds that a run needs to show whether the calls break a limit; 0 if the bound says that they do, or that they come
-    /// nowhere near it. They may delay transactions for longer than the bound says, for example by sharing a core.</summary>
-    /// <param name="share">The quantile, 0 to 1.</param>
-    /// <param name="limit">Its limit in seconds.</param>
-    /// <param name="meanTps">The mean rate of the run, transactions per second.</param>
-    public double SecondsToSee(double share, double limit, double meanTps)
-    {
-        // A guess: the bound is wrong by less than twice the rate, and less than half of the limit.
-        if (Wait(share) > limit || (this with { Tps = 2 * Tps }).Wait(share) < limit / 2)
-            return 0;
-        TransactionKind[] lengthy = [.. Kinds.Where(kind => kind.Share > 0 && kind.CpuNs / 1e9 >= limit / 2)];
-        double callsPerSecond = meanTps * lengthy.Sum(kind => kind.Share);
-        // A call that is shorter than the limit breaks it only if it has to wait for another, which is as likely as one is running.
-        double running = Math.Min(1, Tps * lengthy.Sum(kind => kind.Share * kind.CpuNs / 1e9));
-        double breaking = lengthy.Any(kind => kind.CpuNs / 1e9 >= limit) ? 1 : running;
-        return SecondsToMeet(callsPerSecond * breaking);
-    }
-
-    /// <summary>Seconds that a run needs to meet 30 calls, but at most five minutes.</summary>
-    /// <param name="callsPerSecond">The mean rate of the calls that matter; above 0.</param>
-    public static double SecondsToMeet(double callsPerSecond) => Math.Min(WindowSecondsMax, Math.Ceiling(SeenMin / callsPerSecond));
 
     /// <summary>The wait and its cause as a clause. There is at least one kind.</summary>
     public string Explain(double share)

@@ -27,6 +27,10 @@ public sealed record BestSettings(IReadOnlyList<PlanChange> Changes, double Ceil
     /// <summary>What the settings give up against the scenario, one clause each.</summary>
     public IReadOnlyList<string> GivesUp { get; init; } = [];
 
+    /// <summary>If they have fewer validators than the scenario: what the best settings with all of them sustain at most by formulas,
+    /// transactions per second. Otherwise null.</summary>
+    public double? WithAllValidatorsTps { get; init; }
+
     /// <summary>Where a measurement of <see cref="SustainedTps"/> is expected; null if that was not determined.</summary>
     public LikelyRange? Likely { get; init; }
 

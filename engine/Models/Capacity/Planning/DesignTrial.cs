@@ -18,9 +18,6 @@ public sealed record DesignTrial(
     /// <summary>Time under load before a fault, or before the window of a written design.</summary>
     public static readonly Duration Warmup = Duration.FromSeconds(2);
 
-    /// <summary>The shortest window after a fault.</summary>
-    internal static readonly Duration Window = Duration.FromSeconds(5);
-
     /// <summary>Whether the design reaches the target.</summary>
     public bool IsConfirmed => Failure is null;
 
@@ -100,8 +97,8 @@ public sealed record DesignTrial(
     {
         if (!IsConfirmed || !RestartTrial.Suits(Experiment))
             return this;
-        string? failed = await new RestartTrial(runner, target.Conditions, Experiment, highest, Result)
+        string? failed = await new RestartTrial(runner, target.Conditions, Experiment, highest, new SteadyRun(Experiment, Result, Quiet))
             .FailureAsync(target.Tps, cancellation).ConfigureAwait(false);
-        return failed is null ? this : this with { Failure = $"it does not recover from a restart of its leader ({failed} fails)" };
+        return failed is null ? this : this with { Failure = $"it does not recover from a restart of its leader ({failed})" };
     }
 }

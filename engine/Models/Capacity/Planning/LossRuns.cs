@@ -1,7 +1,5 @@
 using Aurigraph.Capacity.Search;
-using Aurigraph.Capacity.SteadyStates;
 using Aurigraph.Experiment;
-using Aurigraph.Experiment.Faults;
 using Aurigraph.Measurement;
 using Aurigraph.Units;
 
@@ -17,13 +15,13 @@ internal sealed class LossRuns(IProbeRunner runner, SteadyRun whole, PlanTarget 
 {
     private const ulong SlowRecoverySeeds = 4;
 
-    /// <summary>A second run has this many times the recovery of the first, and a doubtful window grows by the same factor.</summary>
+    /// <summary>A second run has this many times the recovery of the first.</summary>
     private const long Longer = 3;
 
     private readonly Duration _recovery =
         Duration.FromSeconds(Math.Ceiling(4 + (6 * whole.Experiment.Consensus.ElectionTimeoutMax.Seconds)));
 
-    private readonly Duration _lostAt = whole.Quiet + DesignTrial.Warmup;
+    private readonly FaultProbe _probe = new(runner, whole.Experiment, whole.Quiet);
 
     /// <summary>Loses one unit of each kind. A design with little headroom needs long to work off its backlog, so it gets a second, longer
     /// chance. Whether it then recovers at all can depend on the instant of the loss, so it must also do so with other seeds.</summary>
@@ -42,7 +40,7 @@ internal sealed class LossRuns(IProbeRunner runner, SteadyRun whole, PlanTarget 
     /// <summary>The unit of the leader, and one of each kind among the others that vote or admit.</summary>
     private IEnumerable<string> Victims()
     {
-        NodeId leader = whole.Result.Leaders.Last(l => l.StartMs <= _lostAt.Milliseconds || l == whole.Result.Leaders[0]).Leader;
+        NodeId leader = whole.Result.Leaders.Last(l => l.StartMs <= _probe.At.Milliseconds || l == whole.Result.Leaders[0]).Leader;
         IGrouping<string, NodeId> leading = Tolerance.Units(whole.Experiment, unit).First(u => u.Contains(leader));
         return Tolerance.Kinds(Tolerance.Without(whole.Experiment, leading), unit).Select(u => u.Key).Prepend(leading.Key);
     }
@@ -60,21 +58,11 @@ internal sealed class LossRuns(IProbeRunner runner, SteadyRun whole, PlanTarget 
     private async Task<LossTrial> LoseAsync(string victim, Duration recovery, ulong seedOffset)
     {
         ExperimentDefinition design = whole.Experiment;
-        Duration window = LoadPeriods.Whole(design.Workload, DesignTrial.Window);
-        var length = new ProbeLength(DesignTrial.Warmup, window, window, window * Longer) { Period = LoadPeriods.Of(design.Workload) };
         if (design.Workload.FailsOver && Admits(victim))
             recovery += GatewayChecks.FailoverDelay * design.Live.Slowdown;
-        ExperimentDefinition experiment =
-            SteadyLoad.At(design, target.Tps, design.Seed + seedOffset, whole.Quiet, DesignTrial.Warmup, recovery + length.Most) with
-            {
-                Warmup = _lostAt + recovery,
-                Duration = length.Most,
-                Faults = [new CrashFault(_lostAt, victim, null, null, null)],
-                Thresholds = target.ServiceLevel,
-            };
-        RunResult result = await runner.RunAsync(experiment, new EarlyEnd(length), cancellation).ConfigureAwait(false);
-        double gap = result.Standstills.Where(s => s.EndMs > _lostAt.Milliseconds).Select(s => s.EndMs - s.StartMs).DefaultIfEmpty().Max();
-        SteadyVerdict verdict = SteadyState.Judge(experiment, result, length);
-        return new LossTrial(victim, gap, recovery, result, verdict.Outcome == SteadyOutcome.Sustained ? null : verdict.Reason);
+        (RunResult result, string? failure) =
+            await _probe.RunAsync(target, design.Seed + seedOffset, victim, outage: null, recovery, cancellation).ConfigureAwait(false);
+        IEnumerable<double> gaps = result.Standstills.Where(s => s.EndMs > _probe.At.Milliseconds).Select(s => s.EndMs - s.StartMs);
+        return new LossTrial(victim, gaps.DefaultIfEmpty().Max(), recovery, result, failure);
     }
 }

@@ -1,4 +1,3 @@
-using Aurigraph.Capacity.Ceilings;
 using Aurigraph.Experiment;
 using Aurigraph.Measurement;
 using Aurigraph.Units;
@@ -24,16 +23,6 @@ public sealed record PlanTarget(double Tps, IReadOnlyList<Threshold> Conditions)
         double least = Math.Max(0, Math.Floor((Tps * LoadShares.CarriedByPlan) - (3 * Math.Sqrt(Tps / window.Seconds))));
         var carried = new Threshold(FormattableString.Invariant($"{RateMetric} >= {least:0}"), RateMetric, ">=", least);
         return [.. ServiceLevel.Skip(1).Prepend(carried).Prepend(ServiceLevel[0]).DistinctBy(t => t.Expression)];
-    }
-
-    /// <summary>The window that shows what the rare and long calls of a design do; zero if that needs none.</summary>
-    internal Duration WindowForLongCalls(ExperimentDefinition design)
-    {
-        var calls = LongCalls.Of(design, Tps);
-        if (FinalityLimits.Any(limit => calls.Wait(limit.Share) > limit.Seconds))
-            return Duration.Zero;
-        IEnumerable<double> forLimits = FinalityLimits.Select(limit => calls.SecondsToSee(limit.Share, limit.Seconds, Tps));
-        return Duration.FromSeconds(forLimits.Append(Search.RareCalls.SecondsToSee(design, Tps)).Max());
     }
 
     /// <summary>Upper limits of finality: quantile, limit in seconds, and the condition as text. The mean counts as the median.</summary>

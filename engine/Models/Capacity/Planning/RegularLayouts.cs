@@ -20,7 +20,7 @@ internal sealed class RegularLayouts(DesignSpace space)
         IReadOnlyList<DesignLayout> profiles = SettingsProfiles.Of(space, usesReleases);
         return from placement in Placements()
                from profile in profiles
-               select profile with { From = design => profile.From(placement(design)) };
+               select profile with { From = Settings.All(placement, profile.From) };
     }
 
     /// <summary>The numbers of nodes and the sharing of machines that the rules allow.</summary>
@@ -29,12 +29,12 @@ internal sealed class RegularLayouts(DesignSpace space)
         IEnumerable<Change> counted =
             from validators in Validators()
             from business in Business(ContainersOf(validators(space.Now), NodeRole.Validator))
-            let fewest = Archives().Select(slim => Both(Both(validators, business), slim)).FirstOrDefault(IsAllowed)
+            let fewest = Archives().Select(slim => Settings.All(validators, business, slim)).FirstOrDefault(IsAllowed)
             where fewest is not null
             select fewest;
         return from nodes in counted.DistinctBy(nodes => space.NameOf(space.Held(nodes)))
                from sharing in Sharings(space.Held(nodes))
-               let placement = Both(nodes, design => design with { Sharing = sharing })
+               let placement = Settings.All(nodes, design => design with { Sharing = sharing })
                where sharing == Sharing.None || space.Intolerance(Placement.Of(space.Held(placement), space).Experiment) is null
                select placement;
     }
@@ -43,10 +43,8 @@ internal sealed class RegularLayouts(DesignSpace space)
     public string? Intolerance()
     {
         Change validators = Validators().FirstOrDefault(design => design);
-        return space.Intolerance(space.Held(Both(validators, Spread(NodeRole.Business, count: 4, nodes: 1))).Experiment);
+        return space.Intolerance(space.Held(Settings.All(validators, Spread(NodeRole.Business, count: 4, nodes: 1))).Experiment);
     }
-
-    private static Change Both(Change first, Change second) => design => second(first(design));
 
     private static int ContainersOf(Design design, NodeRole role) => design.Experiment.Deployment.Containers.Count(c => c.Role == role);
 

@@ -60,9 +60,6 @@ public static class SearchConstants
     /// queues add.</summary>
     internal const double SuggestedFinality = 2;
 
-    /// <summary>The longest wait for more entries in an append, in milliseconds. It keeps a disk with syncs of 2 ms a fifth busy.</summary>
-    internal const double AppendDelayMsMax = 10;
-
     /// <summary>Above so many accounts, a whole checkpoint takes seconds to write, so checkpoints of changes are listed too.</summary>
     internal const double ManyAccounts = 1e8;
 
@@ -121,7 +118,4 @@ public static class SearchConstants
 
     /// <summary>The numbers of admitting containers in each site. Above eight, one more changes the size of the others little.</summary>
     internal static IReadOnlyList<int> AdmittingCounts { get; } = [1, 2, 3, 4, 5, 6, 7, 8, 10, 12, 16, 24, 32];
-
-    /// <summary>The timers of batches that are tried, in milliseconds. Longer ones save next to nothing.</summary>
-    internal static IReadOnlyList<int> BatchDelaysMs { get; } = [1, 2, 5, 10, 20, 30, 50];
 }

@@ -54,7 +54,7 @@ public sealed class SettingsSearch(
     /// <summary>Runs the search.</summary>
     /// <param name="scenario">The scenario.</param>
     /// <param name="groups">The number of containers of each of its entries.</param>
-    /// <param name="knee">Its knee, transactions per second; 0 if it sustains no load.</param>
+    /// <param name="knee">Its knee, or the high end of its range, transactions per second; 0 if it sustains no load.</param>
     /// <param name="cancellation">Cancels the search.</param>
     /// <returns>Null if no settings sustain at least 8 % more than the scenario.</returns>
     /// <exception cref="OperationCanceledException">The search was cancelled.</exception>
@@ -66,13 +66,13 @@ public sealed class SettingsSearch(
         peaks = [.. peaks.OrderByDescending(peak => peak.Score)];
         if (await ContestAsync(space, peaks, lucky: null, GainMin * knee, cancellation).ConfigureAwait(false) is not { } winner)
             return null;
-        Confirmed confirmed = await ConfirmAsync(winner, cancellation).ConfigureAwait(false);
+        Confirmed confirmed = await ConfirmAsync(winner, knee, cancellation).ConfigureAwait(false);
         if (Lead * confirmed.Tps < winner.Knee)
         {
             // The winner was lucky, so the others had to beat a load that it does not sustain.
             double toBeat = Math.Max(GainMin * knee, Lead * confirmed.Tps);
             if (await ContestAsync(space, peaks, winner.Candidate, toBeat, cancellation).ConfigureAwait(false) is { } second
-                && await ConfirmAsync(second, cancellation).ConfigureAwait(false) is var higher && higher.Tps > confirmed.Tps)
+                && await ConfirmAsync(second, knee, cancellation).ConfigureAwait(false) is var higher && higher.Tps > confirmed.Tps)
                 (winner, confirmed) = (second, higher);
         }
         if (confirmed.Tps <= Lead * knee)
@@ -127,11 +127,16 @@ public sealed class SettingsSearch(
     }
 
     /// <summary>The winner is the best of many runs with one seed, so it may owe something to luck.</summary>
-    private async Task<Confirmed> ConfirmAsync(Winner winner, CancellationToken cancellation)
+    private async Task<Confirmed> ConfirmAsync(Winner winner, double knee, CancellationToken cancellation)
     {
         ExperimentDefinition design = winner.Experiment with { Seed = unchecked(winner.Experiment.Seed + 1) };
         var settings = new CapacitySettings(serviceLevel, SeedCount: 1) { Horizon = Horizon };
-        var judge = new DesignJudge(runner, settings, design, new ProbeLog()) { Expected = winner.Knee, IsAdvised = true };
+        var judge = new DesignJudge(runner, settings, design, new ProbeLog())
+        {
+            Expected = winner.Knee,
+            LowestOfInterest = Lead * knee,
+            IsAdvised = true,
+        };
         return new Confirmed(judge, await judge.HighestAsync(cancellation).ConfigureAwait(false));
     }
 

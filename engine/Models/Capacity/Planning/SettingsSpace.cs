@@ -31,7 +31,7 @@ internal sealed class SettingsSpace
         : this(new DesignSpace(now, new PlanTarget(1, serviceLevel), new PlanRules { Fixed = fixedKeys, Deadline = cancellation }))
     {
         _division = divides ? new Division(_space) : null;
-        _axes = [.. _axes, .. _division?.Axes() ?? [], SettingsOptions.Windows];
+        _axes = [.. _axes, .. _division?.Axes() ?? [], .. SettingsOptions.Flow];
     }
 
     /// <summary>Creates the space within the fixed keys of a search for designs. That search sizes windows itself.</summary>

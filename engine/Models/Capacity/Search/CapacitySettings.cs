@@ -43,11 +43,13 @@ public sealed record CapacitySettings(IReadOnlyList<Threshold> Conditions, int S
     public IEnumerable<ulong> Seeds(ExperimentDefinition scenario) =>
         Enumerable.Range(0, SeedCount).Select(i => unchecked(scenario.Seed + (ulong)i));
 
-    /// <summary>The seeds with which a knee is simulated: only the first if <see cref="IsBeyondDoubt"/>.</summary>
+    /// <summary>The seeds with which a knee is simulated: only the first if <see cref="IsBeyondDoubt"/>, or if its range already
+    /// covers chance.</summary>
     /// <param name="scenario">The scenario.</param>
     /// <param name="knee">Its knee with the first seed, transactions per second.</param>
-    public IEnumerable<ulong> SeedsFor(ExperimentDefinition scenario, double knee) =>
-        IsBeyondDoubt(scenario, knee) ? [FirstSeed(scenario)] : Seeds(scenario);
+    /// <param name="isRange">Whether rare calls have left the loads above it undecided.</param>
+    public IEnumerable<ulong> SeedsFor(ExperimentDefinition scenario, double knee, bool isRange = false) =>
+        IsBeyondDoubt(scenario, knee) || (isRange && !SearchesEachSeed) ? [FirstSeed(scenario)] : Seeds(scenario);
 
     /// <summary>If the planned load is ten times the knee, no other seed and no correction of a formula changes the verdict. Unless the
     /// user asked for them, the knee is then not simulated again, and the effects of uncertain inputs are only calculated.</summary>

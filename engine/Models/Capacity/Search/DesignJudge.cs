@@ -4,6 +4,7 @@ using Aurigraph.Capacity.Horizons;
 using Aurigraph.Capacity.SteadyStates;
 using Aurigraph.Capacity.Study;
 using Aurigraph.Experiment;
+using Aurigraph.Units;
 
 namespace Aurigraph.Capacity.Search;
 
@@ -32,6 +33,9 @@ public sealed class DesignJudge(IProbeRunner runner, CapacitySettings settings, 
     /// <summary>The load at which the search begins, transactions per second; above 0. Null to begin at the lowest ceiling, after a run
     /// almost without load.</summary>
     public double? Expected { get; init; }
+
+    /// <summary>No lower load is searched, transactions per second; null to go down to an almost idle network.</summary>
+    public double? LowestOfInterest { get; init; }
 
     /// <summary>Whether a study advises the design. Any other gets no restart if it misses its planned load beyond doubt.</summary>
     public bool IsAdvised { get; init; }
@@ -76,7 +80,8 @@ public sealed class DesignJudge(IProbeRunner runner, CapacitySettings settings, 
                 + Text($"{misfit.Memory.Bytes / 1e6:0.#} MB"));
         if (Bound == 0)
             return Without(CapacityOutcome.DoesNotFit, Ceilings[0].Formula);
-        if (Expected is not null || await IdleAsync(cancellation).ConfigureAwait(false) is not { IsSustained: false } idle)
+        if (Expected is not null || await IdleAsync(cancellation).ConfigureAwait(false) is not { } idle
+            || idle.Outcome is SteadyOutcome.Sustained or SteadyOutcome.Undecided)
             return null;
         Estimate(0);
         return WithoutKnee(idle) with { FallbackReason = settings.IsThorough ? null : "it did not sustain even a nearly idle load" };
@@ -89,7 +94,7 @@ public sealed class DesignJudge(IProbeRunner runner, CapacitySettings settings, 
         var search = new KneeSearch(probe, log, settings.IsThorough ? ThoroughResolution : KneeSearch.UsualResolution)
         {
             IsThorough = settings.IsThorough,
-            Lowest = Lowest,
+            Lowest = Math.Max(Lowest, LowestOfInterest ?? 0),
             Highest = Math.Min(ScenarioSearch.RateMax, Bound * TracePeak.Factor(design.Workload) * 4),
         };
         FoundKnee first = await search.FindAsync(design, settings.FirstSeed(design), Guess, cancellation).ConfigureAwait(false);
@@ -138,7 +143,6 @@ public sealed class DesignJudge(IProbeRunner runner, CapacitySettings settings, 
     {
         IProbeRunner loads = runner.For(ProbePurpose.Load);
         var points = new LoadPoints(loads, settings, design, log, first);
-        KneeLimit limit = LimitAt(knee, Refused(first));
         // The longest runs start first, so that none of them keeps a single core busy at the end.
         Task<double?> recovering = RecoveringAsync(loads, knee, first.Run!, cancellation);
         Task<(LoadPoint Point, double? GapMs)> seventy = points.AtSeventyPercentAsync(cancellation);
@@ -146,13 +150,14 @@ public sealed class DesignJudge(IProbeRunner runner, CapacitySettings settings, 
         Task<RetryOverload?> overload = RetryStorm.AtPlannedRateAsync(loads, design, cancellation);
         await Task.WhenAll(recovering, seventy, atKnee, overload).ConfigureAwait(false);
         (LoadPoint usual, double? gapMs) = await seventy.ConfigureAwait(false);
-        return Without(CapacityOutcome.Sustained, "") with
+        return Without(CapacityOutcome.Sustained, RangeOf(first)) with
         {
+            UndecidedUpTo = first.Undecided is null ? null : first.Bracket.Refused,
             Knee = new KneeEstimate(knee, knee, knee, knee, knee),
             RecoveringTps = await recovering.ConfigureAwait(false),
             AtSeventyPercent = usual,
             AtKnee = await atKnee.ConfigureAwait(false),
-            Limit = limit,
+            Limit = LimitAt(knee, first),
             ContainerLossGapMs = gapMs,
             RetryOverload = await overload.ConfigureAwait(false),
         };
@@ -163,17 +168,22 @@ public sealed class DesignJudge(IProbeRunner runner, CapacitySettings settings, 
         if (!RestartTrial.Suits(design) || (!IsAdvised && settings.IsBeyondDoubt(design, knee)))
             return null;
         double planned = design.Workload.PeakRate;
-        return await new RestartTrial(loads, settings.Conditions, design, knee, atKnee.Result)
+        return await new RestartTrial(loads, settings.Conditions, design, knee, atKnee)
             .LoadAsync(planned > 0 && planned <= knee ? planned : SteadyLoad.RoundedDown(AdvisedShareMax * knee), cancellation)
             .ConfigureAwait(false);
     }
 
-    private KneeLimit LimitAt(double knee, Probe? refused)
+    private static string RangeOf(FoundKnee first) => first is { Undecided: { } doubt, Bracket: { Sustained: { } low, Refused: { } high } }
+        ? $"loads between {NumberFormat.Count(low)} and {NumberFormat.Count(high)} TPS are undecided, because {doubt.Reason}" : "";
+
+    private KneeLimit LimitAt(double knee, FoundKnee first)
     {
+        Probe? refused = Refused(first);
         string ended = refused?.Reason ?? "";
-        return knee >= LimitingShareMin * Bound
+        bool isOfService = first.Undecided is not null || refused?.Outcome == SteadyOutcome.MissesServiceLevel;
+        return (first.Undecided is null ? knee : first.Bracket.Refused) >= LimitingShareMin * Bound
             ? new KneeLimit(LimitKind.Resource, [LimitingResource.Of(Ceilings[0], knee * TracePeak.Factor(design.Workload))], ended)
-            : new KneeLimit(refused?.Outcome == SteadyOutcome.MissesServiceLevel ? LimitKind.ServiceLevel : LimitKind.Unproven, [], ended);
+            : new KneeLimit(isOfService ? LimitKind.ServiceLevel : LimitKind.Unproven, [], ended);
     }
 
     private void Estimate(double knee) => runner.Estimated(new EarlyKnee(design.Name, knee, KneeBasis.Simulated));

@@ -1,4 +1,5 @@
 using Aurigraph.Capacity.SteadyStates;
+using Aurigraph.Capacity.Study;
 
 namespace Aurigraph.Capacity.Search;
 
@@ -10,12 +11,15 @@ public sealed record FoundKnee(KneeBracket Bracket)
     /// thorough.</summary>
     public string? FallbackReason { get; init; }
 
+    /// <summary>The lowest load between the two ends of the bracket that a probe left undecided; null if there is none.</summary>
+    public Probe? Undecided { get; init; }
+
     /// <summary>The run that sustained the knee; null if no load was sustained.</summary>
     internal SteadyRun? Run { get; init; }
 
     /// <summary>The care that further probes of the design need. Rough ones do if an overload ends its load, because they see that as
-    /// well as any.</summary>
-    internal ProbeCare CareNearby => Bracket.Measured is null ? ProbeCare.Usual : ProbeCare.Rough;
+    /// well as any. They give no figure that is advised, so none takes the time to judge rare calls.</summary>
+    internal ProbeCare CareNearby => Bracket.Measured is null ? ProbeCare.Usual with { JudgesRareCalls = false } : ProbeCare.Rough;
 }
 
 /// <summary>The two rates between which a knee lies.</summary>

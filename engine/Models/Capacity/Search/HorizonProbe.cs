@@ -28,7 +28,8 @@ internal static class HorizonProbe
         if (planned < highest || scenario.Workload.Trace is not null)
         {
             // Below the knee, a run needs time to show what grows, but few transactions.
-            ProbeCare care = settings.IsThorough ? settings.Care : settings.Care with { Transactions = ProbeCare.Rough.Transactions };
+            double transactions = (settings.IsThorough ? settings.Care : ProbeCare.Rough).Transactions;
+            ProbeCare care = settings.Care with { Transactions = transactions, JudgesRareCalls = false };
             (Probe probe, SteadyRun run) = await new LoadProbe(runner, settings.Conditions) { Care = care }
                 .RunAsync(TracePeak.Even(scenario), planned, settings.FirstSeed(scenario), cancellation).ConfigureAwait(false);
             judged = probe.IsSustained ? run : judged;

@@ -12,7 +12,9 @@ namespace Aurigraph.Capacity.Search;
 /// begins a little above its guess. If that load fails, it tries one just below the throughput that it saw, which makes two probes in the
 /// usual case. A heavy overload is first repeated as a mild one, because throughput may have collapsed under it.</para>
 /// <para>If a failure shows no throughput, or the throughput has proved misleading, the search steps away until one load has passed and
-/// one has failed. It then bisects between them on a logarithmic scale.</para></summary>
+/// one has failed. It then bisects between them on a logarithmic scale.</para>
+/// <para>With rare calls, a probe near the knee may stay undecided. The search then closes in on such loads from both sides, and gives
+/// a range. The knee is still the highest load that passed.</para></summary>
 /// <param name="probe">Tests one rate.</param>
 /// <param name="log">Records every probe.</param>
 /// <param name="resolution">The factor within which the knee is found; above 1.</param>
@@ -20,6 +22,12 @@ public sealed class KneeSearch(LoadProbe probe, ProbeLog log, double resolution)
 {
     /// <summary>The resolution of a knee that a study states, unless it is thorough. Seeds differ by about this much.</summary>
     public const double UsualResolution = 1.03;
+
+    /// <summary>The resolution at both ends of an undecided range. Chance moves them by more.</summary>
+    private const double RangeResolution = 1.12;
+
+    /// <summary>A range is not narrowed below this factor, because each probe in it is long.</summary>
+    private const double RangeWidth = 1.8;
 
     private const int ProbesMax = 40;
 
@@ -49,27 +57,38 @@ public sealed class KneeSearch(LoadProbe probe, ProbeLog log, double resolution)
     public async Task<FoundKnee> FindAsync(ExperimentDefinition design, ulong seed, double guess, CancellationToken cancellation)
     {
         (SteadyRun? passing, double? passed, Probe? failed) = (null, null, null);
+        List<Probe> undecided = [];
         (double rate, double step, int aimed) = (guess * _overload, _overload, 0);
-        for (int probes = 0; probes < ProbesMax && !IsDone(passed, failed); probes++)
+        for (int probes = 0; probes < ProbesMax; probes++)
         {
             rate = SteadyLoad.Rounded(Math.Clamp(rate, Lowest, Math.Max(Lowest, Highest)));
             (Probe answer, SteadyRun run) = await probe.RunAsync(design, rate, seed, cancellation).ConfigureAwait(false);
             log.Add(design, answer);
-            if (answer.IsSustained)
+            // A load that passes above an undecided one was lucky.
+            if (answer.Outcome == SteadyOutcome.Undecided || (answer.IsSustained && undecided.Exists(lower => lower.Rate < rate)))
+                (undecided, step) = ([.. undecided.Append(answer).OrderBy(one => one.Rate)], RangeResolution);
+            else if (answer.IsSustained)
                 (passed, passing) = (rate, run);
             else
-                failed = answer;
+                (failed, undecided) = (answer, undecided.FindAll(lower => lower.Rate < rate));
 
-            if (aimed < AimedMax && Aim(passed, failed) is { } aim)
+            if (OpenGap(passed, undecided, failed) is not var (low, high))
+                break;
+            if (undecided.Count == 0 && aimed < AimedMax && Aim(passed, failed) is { } aim)
                 (rate, aimed) = (aim, aimed + 1);
-            else if (passed is { } low && failed is { Rate: var high })
-                rate = Math.Sqrt(low * high);
+            else if (low * high is { } product)
+                rate = Math.Sqrt(product);
             else
-                (rate, step) = (answer.IsSustained ? rate * step : rate / step, step * step);
+                (rate, step) = ((low * step) ?? (high!.Value / step), step * step);
         }
-        var bracket = new KneeBracket(passed, failed?.Rate) { Measured = Measured(passed, failed) };
-        bool hasFallenBack = bracket.Measured is null && !IsThorough;
-        return new FoundKnee(bracket) { Run = passing, FallbackReason = hasFallenBack ? WhyBisected(passed, failed) : null };
+        var bracket = new KneeBracket(passed, failed?.Rate) { Measured = undecided.Count == 0 ? Measured(passed, failed) : null };
+        string reason = undecided is [var first, ..] ? first.Reason : WhyBisected(passed, failed);
+        return new FoundKnee(bracket)
+        {
+            Run = passing,
+            Undecided = undecided.FirstOrDefault(),
+            FallbackReason = bracket.Measured is null && !IsThorough ? reason : null,
+        };
     }
 
     private static string WhyBisected(double? passed, Probe? failed) => (passed, failed?.Outcome) switch
@@ -82,9 +101,21 @@ public sealed class KneeSearch(LoadProbe probe, ProbeLog log, double resolution)
         _ => "its throughput collapses under overload",
     };
 
-    private bool IsDone(double? passed, Probe? failed) =>
-        failed?.Rate <= passed * resolution * RoundedOff || Measured(passed, failed) is not null
-        || passed >= SteadyLoad.Rounded(Highest) || failed?.Rate <= SteadyLoad.Rounded(Lowest);
+    /// <summary>The two rates between which the search goes on, of which one may be unknown; null if it is done.</summary>
+    private (double? Low, double? High)? OpenGap(double? passed, List<Probe> undecided, Probe? failed)
+    {
+        if (undecided.Count == 0)
+            return Measured(passed, failed) is null && IsOpen(passed, failed?.Rate, resolution) ? (passed, failed?.Rate) : null;
+        (double lowest, double highest) = (undecided[0].Rate, undecided[^1].Rate);
+        if (passed is null)
+            return IsOpen(null, lowest, RangeResolution) ? (null, lowest) : null;
+        bool isWiderBelow = lowest / passed > failed?.Rate / highest;
+        double? low = isWiderBelow ? passed : highest, high = isWiderBelow ? lowest : failed?.Rate;
+        return IsOpen(passed, failed?.Rate, RangeWidth) && IsOpen(low, high, RangeResolution) ? (low, high) : null;
+    }
+
+    private bool IsOpen(double? low, double? high, double factor) =>
+        !(high <= low * factor * RoundedOff || low >= SteadyLoad.Rounded(Highest) || high <= SteadyLoad.Rounded(Lowest));
 
     /// <summary>The throughput of a mild overload, if a load within the resolution of it has passed; otherwise null.</summary>
     private double? Measured(double? passed, Probe? failed) =>

@@ -55,8 +55,7 @@ internal sealed class LimitProof(Func<ExperimentDefinition, Task<KneeBracket>> k
         ExperimentDefinition relaxed = LimitCandidates.Relaxed(scenario, ceilings, RelaxationFactor);
         double factor = ceilings.Min(c => Relaxation.Achieved(scenario, c.Resource, RelaxationFactor));
         double then = (await kneeOf(relaxed).ConfigureAwait(false)).Middle;
-        return new RelaxedGain(ceilings, new RelaxationGain(string.Join(" + ", ceilings.Select(c => c.Resource)), factor, then,
-            (then / knee) - 1));
+        return new RelaxedGain(ceilings, new RelaxationGain([.. ceilings.Select(c => c.Resource)], factor, then, (then / knee) - 1));
     }
 
     /// <summary>If queueing instead of a full resource breaks the service level, more of a resource helps much less than was added. The

@@ -31,15 +31,12 @@ public sealed record LoadProbe(IProbeRunner Runner, IReadOnlyList<Threshold> Ser
     internal async Task<(Probe Probe, SteadyRun Run)> RunAsync(
         ExperimentDefinition scenario, double rate, ulong seed, CancellationToken cancellation)
     {
-        var target = new PlanTarget(rate, ServiceLevel);
         ExperimentDefinition aged = RecordLoad.After(scenario, rate * AgeSeconds);
-        var length = ProbeLength.Of(aged, target, Care);
+        var length = ProbeLength.Of(aged, new PlanTarget(rate, ServiceLevel), Care);
         SteadyRun run = await new SteadyRunner(Runner, new EarlyEnd(length))
             .RunAsync(aged, rate, seed, length.Warmup, length.Most, ServiceLevel, cancellation).ConfigureAwait(false);
         RunResult result = run.Result;
         SteadyVerdict verdict = SteadyState.Judge(run.Experiment, result, length);
-        if (verdict.Outcome == SteadyOutcome.Sustained && InTheLongRun(scenario, run, target) is { } hidden)
-            verdict = new SteadyVerdict(SteadyOutcome.MissesServiceLevel, hidden);
         // The run repeats the worst stretch of a trace, whereas a rate is the mean of the whole trace.
         double stretch = WorstStretch.Of(scenario.Workload).Mean;
         var probe = new Probe(rate, seed, run.Experiment.Duration.Seconds, result.Throughput.CommittedTps / stretch, result.Finality,
@@ -55,8 +52,4 @@ public sealed record LoadProbe(IProbeRunner Runner, IReadOnlyList<Threshold> Ser
         Workload young = run.Experiment.Workload with { Accounts = scenario.Workload.Accounts };
         return (probe, run with { Experiment = run.Experiment with { Workload = young } });
     }
-
-    private string? InTheLongRun(ExperimentDefinition scenario, SteadyRun run, PlanTarget target) =>
-        RareCalls.CertainFailure(run.Experiment, run.Result, target)
-        ?? (Care.AwaitsRareEvents ? RareCalls.HiddenFailure(scenario, run.Result, target) : null);
 }

@@ -1,5 +1,4 @@
 using Aurigraph.Capacity.Planning;
-using Aurigraph.Capacity.SteadyStates;
 using Aurigraph.Experiment;
 using Aurigraph.Experiment.Faults;
 using Aurigraph.Measurement;
@@ -13,12 +12,10 @@ namespace Aurigraph.Capacity.Search;
 /// <param name="serviceLevel">The conditions that must hold again after the recovery.</param>
 /// <param name="design">The design.</param>
 /// <param name="highest">Its highest load, transactions per second; above 0.</param>
-/// <param name="undisturbed">One of its runs without faults, which shows how far nodes lag anyway. The trial takes its seed, so
-/// that it restarts the same leader: one in a distant region is also the slowest to catch up.</param>
+/// <param name="undisturbed">One of its runs without faults, which shows how far nodes lag anyway.</param>
 internal sealed class RestartTrial(
-    IProbeRunner runner, IReadOnlyList<Threshold> serviceLevel, ExperimentDefinition design, double highest, RunResult undisturbed)
+    IProbeRunner runner, IReadOnlyList<Threshold> serviceLevel, ExperimentDefinition design, double highest, SteadyRun undisturbed)
 {
-    private const string LagMetric = "node.lagMs.p95.max";
     private const double RecoverySecondsMax = 20;
 
     /// <summary>A guess at the time that a node takes to start and to reconnect, before it catches up.</summary>
@@ -32,11 +29,14 @@ internal sealed class RestartTrial(
 
     /// <summary>The condition under which all nodes count as caught up: a lag of under a second, or under twice the lag of a run without
     /// faults.</summary>
-    public static Threshold CaughtUp(RunResult undisturbed)
+    /// <param name="undisturbed">That run.</param>
+    /// <param name="percentile">The percentile of the lag to limit, <c>p50</c> or <c>p95</c>.</param>
+    public static Threshold CaughtUp(RunResult undisturbed, string percentile)
     {
         double usualMs = undisturbed.Nodes.Select(node => node.LagMs.P95 ?? 0).DefaultIfEmpty().Max();
         double seconds = Math.Max(1, Math.Ceiling(2 * usualMs / 1_000));
-        return new Threshold(FormattableString.Invariant($"{LagMetric} < {seconds}s"), LagMetric, "<", 1_000 * seconds);
+        string metric = $"node.lagMs.{percentile}.max";
+        return new Threshold(FormattableString.Invariant($"{metric} < {seconds}s"), metric, "<", 1_000 * seconds);
     }
 
     /// <summary>The highest of 100, 90, 75 and 50 % of a sustained load that recovers, transactions per second; 0 if none does.</summary>
@@ -55,7 +55,7 @@ internal sealed class RestartTrial(
         return rates.ElementAtOrDefault(recovered);
     }
 
-    /// <summary>The condition that still fails 20 s after the restart, at a load in transactions per second; null if none does.</summary>
+    /// <summary>Why a load in transactions per second is still not sustained 20 s after the restart; null if it is.</summary>
     /// <remarks>A design with much room is judged earlier, which saves time. If it fails then, it gets the whole 20 s.</remarks>
     public async Task<string?> FailureAsync(double tps, CancellationToken cancellation)
     {
@@ -78,24 +78,10 @@ internal sealed class RestartTrial(
 
     private async Task<string?> FailureAfterAsync(double seconds, double tps, CancellationToken cancellation)
     {
-        RunResult result = await runner.RunAsync(WithRestart(tps, Duration.FromSeconds(seconds)), cancellation).ConfigureAwait(false);
-        return result.Thresholds.FirstOrDefault(threshold => !threshold.Passed)?.Expression;
-    }
-
-    private ExperimentDefinition WithRestart(double tps, Duration recovery)
-    {
-        Duration quiet = SteadyRunner.FirstElection(design), crash = quiet + DesignTrial.Warmup;
-        Duration window = LoadPeriods.WholeCycles(design, Duration.Max(DesignTrial.Window, ProbeLength.ForCheckpoints(design, tps)));
-        ExperimentDefinition steady =
-            SteadyLoad.AtWorst(design, tps, undisturbed.Seed, quiet, DesignTrial.Warmup, Outage + recovery + window);
-        double offered = tps * WorstStretch.Of(design.Workload).Mean;
-        var target = new PlanTarget(offered, [.. serviceLevel.Where(IsOfWindow), CaughtUp(undisturbed)]);
-        return steady with
-        {
-            Warmup = crash + Outage + recovery,
-            Duration = window,
-            Faults = [new CrashFault(crash, "leader", Outage, null, null)],
-            Thresholds = target.Thresholds(window),
-        };
+        var target = new PlanTarget(tps, [.. serviceLevel.Where(IsOfWindow), CaughtUp(undisturbed.Result, "p95")]);
+        (_, string? failure) = await new FaultProbe(runner, design, undisturbed.Quiet)
+            .RunAsync(target, undisturbed.Result.Seed, Fault.Leader, Outage, Duration.FromSeconds(seconds), cancellation)
+            .ConfigureAwait(false);
+        return failure;
     }
 }

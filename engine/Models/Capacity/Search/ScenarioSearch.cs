@@ -62,22 +62,23 @@ public sealed class ScenarioSearch
         Task<InputEffect[]> inputs = variants.InputsAsync(Task.Run(() => _draws?.Leading(TotalIndexMin), cancellation));
         Task<KneeBracket[]> seeds = variants.SeedsAsync();
         Task<SimulatedDraw[]> draws = variants.DrawsAsync();
-        Task<LimitFinding> limit = variants.LimitAsync(_judge.Ceilings, _judge.Refused(first));
+        Task<LimitFinding?> limit = variants.LimitAsync(_judge.Ceilings, _judge.Refused(first));
         Task<DrawnCapacity?> drawn = variants.DrawnAsync(draws, seeds);
         Task shape = new LoadPoints(_runner.For(ProbePurpose.Load), _settings, _scenario, _log, first).CurveAsync(cancellation);
         Task<CapacityCurve[]> curves = variants.CurvesAsync();
         await Task.WhenAll(judged, seeds, drawn, limit, inputs, shape, curves).ConfigureAwait(false);
         KneeEstimate simulated = KneeIntervals.Of(first.Bracket, await seeds.ConfigureAwait(false),
             [.. (await draws.ConfigureAwait(false)).Select(d => d.Knee)]);
-        return await judged.ConfigureAwait(false) with
+        (ScenarioCapacity found, LimitFinding? proved) = (await judged.ConfigureAwait(false), await limit.ConfigureAwait(false));
+        return found with
         {
             Knee = KneeIntervals.Over(simulated, await drawn.ConfigureAwait(false)),
             Drawn = await drawn.ConfigureAwait(false),
-            Limit = (await limit.ConfigureAwait(false)).Limit,
-            Gains = (await limit.ConfigureAwait(false)).Gains,
+            Limit = proved?.Limit ?? found.Limit,
+            Gains = proved?.Gains ?? [],
             Inputs = await inputs.ConfigureAwait(false),
             Probes = _judge.Probes,
-            Curves = [.. (await judged.ConfigureAwait(false)).Curves, .. await curves.ConfigureAwait(false)],
+            Curves = [.. found.Curves, .. await curves.ConfigureAwait(false)],
         };
     }
 }

@@ -32,18 +32,21 @@ internal sealed class ScenarioVariants(
     private readonly ulong _seed = settings.FirstSeed(scenario);
     private readonly double _knee = first.Bracket.Sustained!.Value;
 
-    private bool CalculatesInputs => settings.IsBeyondDoubt(scenario, _knee);
+    /// <summary>A knee that is only known as a range would hide the effect of any change.</summary>
+    private bool IsRange => first.Undecided is not null;
+
+    private bool CalculatesInputs => IsRange || settings.IsBeyondDoubt(scenario, _knee);
 
     /// <summary>The knees with all seeds but the first.</summary>
-    public Task<KneeBracket[]> SeedsAsync() => Task.WhenAll(settings.SeedsFor(scenario, _knee).Skip(1)
+    public Task<KneeBracket[]> SeedsAsync() => Task.WhenAll(settings.SeedsFor(scenario, _knee, IsRange).Skip(1)
         .Select(seed => KneeAsync(ProbePurpose.Seeds, scenario, seed, SeedResolution)));
 
-    /// <summary>Finds the bottleneck.</summary>
+    /// <summary>Finds the bottleneck; null if the knee is a range.</summary>
     /// <param name="ceilings">The ceilings of the scenario, lowest first.</param>
     /// <param name="refused">The probe at the lowest rate above the knee that was not sustained.</param>
-    public Task<LimitFinding> LimitAsync(IReadOnlyList<Ceiling> ceilings, Probe? refused) =>
-        new LimitProof(relaxed => KneeAsync(ProbePurpose.Limit, relaxed, _seed, GainResolution))
-            .FindAsync(scenario, ceilings, _knee, refused);
+    public async Task<LimitFinding?> LimitAsync(IReadOnlyList<Ceiling> ceilings, Probe? refused) => IsRange ? null
+        : await new LimitProof(relaxed => KneeAsync(ProbePurpose.Limit, relaxed, _seed, GainResolution))
+            .FindAsync(scenario, ceilings, _knee, refused).ConfigureAwait(false);
 
     /// <summary>The further curves, if the settings ask for them.</summary>
     public async Task<CapacityCurve[]> CurvesAsync() =>
@@ -82,6 +85,9 @@ internal sealed class ScenarioVariants(
     /// <param name="leading">The uncertain inputs that matter, most important first; null to take those of the cost table.</param>
     public async Task<InputEffect[]> InputsAsync(Task<IReadOnlyList<UncertainInput>?> leading)
     {
+        // Formulas know nothing of what ends a range.
+        if (IsRange)
+            return [];
         IEnumerable<Task<InputEffect?>> searches = await leading.ConfigureAwait(false) is { } inputs
             ? inputs.Take(InputsMax).Select(EffectAsync) : LeadingCosts().Select(c => CostEffectAsync(c.Key, c.Value));
         InputEffect?[] effects = await Task.WhenAll(searches).ConfigureAwait(false);
@@ -116,7 +122,7 @@ internal sealed class ScenarioVariants(
 
     private async Task<SimulatedDraw[]> CostDrawsAsync()
     {
-        if (scenario.Costs.Uncertainties.Values.All(u => u == 0))
+        if (IsRange || scenario.Costs.Uncertainties.Values.All(u => u == 0))
             return [];
         ulong[] seeds = [.. settings.Seeds(scenario)];
         IReadOnlyList<CostTable> tables = CostDraw.Hypercube(scenario.Costs, seeds.Length, _seed);

@@ -1,3 +1,4 @@
+using Aurigraph.Capacity.Ceilings;
 using Aurigraph.Experiment;
 using Aurigraph.Units;
 
@@ -29,7 +30,7 @@ public sealed record SteadyLoad(double Tps, Duration Warmup, Duration Window)
 
     /// <summary>Returns the run with which a search tries a rate. It starts without load until there is a leader: earlier transactions
     /// would be refused or form a backlog, which takes longer than any warm-up to clear near the knee. Then the rate rises during the first
-    /// half of the warm-up.</summary>
+    /// half of the warm-up. If it matters which region leads, the slowest one does.</summary>
     /// <param name="scenario">The scenario.</param>
     /// <param name="rate">Offered transactions per second.</param>
     /// <param name="seed">Seed of the run.</param>
@@ -37,9 +38,13 @@ public sealed record SteadyLoad(double Tps, Duration Warmup, Duration Window)
     /// <param name="warmup">Time under load before the window; not evaluated.</param>
     /// <param name="window">Length of the evaluated window.</param>
     public static ExperimentDefinition At(
-        ExperimentDefinition scenario, double rate, ulong seed, Duration quiet, Duration warmup, Duration window) =>
-        new SteadyLoad(rate, warmup, window) { Quiet = quiet, Rise = warmup / 2, Drain = Duration.Max(scenario.Drain, DrainMin) }
-            .On(scenario with { Seed = seed });
+        ExperimentDefinition scenario, double rate, ulong seed, Duration quiet, Duration warmup, Duration window)
+    {
+        var drain = Duration.Max(scenario.Drain, DrainMin);
+        var load = new SteadyLoad(rate, warmup, window) { Quiet = quiet, Rise = warmup / 2, Drain = drain };
+        ExperimentDefinition steady = load.On(scenario with { Seed = seed });
+        return steady with { Simulation = steady.Simulation with { Leader = FarLeaders.Of(scenario)?.Electable ?? NodeId.None } };
+    }
 
     /// <summary>Like <see cref="At"/>, but a trace gives way to its <see cref="WorstStretch"/>. The rate is the mean of the whole
     /// trace.</summary>

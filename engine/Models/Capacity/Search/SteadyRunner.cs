@@ -1,4 +1,3 @@
-using Aurigraph.Capacity.Ceilings;
 using Aurigraph.Capacity.SteadyStates;
 using Aurigraph.Experiment;
 using Aurigraph.Measurement;
@@ -7,21 +6,17 @@ using Aurigraph.Units;
 namespace Aurigraph.Capacity.Search;
 
 /// <summary>Runs steady loads that start after the first election. If the first leader comes later than expected, the run is repeated with
-/// a later start of the load. If it matters which region leads, the run gets a seed that elects one of the
-/// <see cref="FarLeaders"/>.</summary>
+/// a later start of the load.</summary>
 /// <param name="runner">Runs the experiments.</param>
 /// <param name="end">When a run may end early; null for never.</param>
 internal sealed class SteadyRunner(IProbeRunner runner, EarlyEnd? end = null)
 {
     private const int AttemptsMax = 3;
 
-    /// <summary>Enough to elect one given validator out of nine, with a chance above 99.9 %.</summary>
-    private const int ElectionsMax = 64;
-
     /// <summary>Runs a scenario under a steady load.</summary>
     /// <param name="scenario">The scenario.</param>
     /// <param name="rate">Offered transactions per second.</param>
-    /// <param name="seed">Seed of the run, or the one from which its seed follows.</param>
+    /// <param name="seed">Seed of the run.</param>
     /// <param name="warmup">Time under load before the window; not evaluated.</param>
     /// <param name="window">Length of the evaluated window.</param>
     /// <param name="conditions">Thresholds to evaluate.</param>
@@ -31,16 +26,14 @@ internal sealed class SteadyRunner(IProbeRunner runner, EarlyEnd? end = null)
         CancellationToken cancellation)
     {
         Duration quiet = FirstElection(scenario);
-        if (FarLeaders.Of(scenario) is { } far)
-            seed = await SeedThatElectsAsync(far, scenario, seed, cancellation).ConfigureAwait(false);
         for (int attempt = 1; ; attempt++)
         {
             quiet = Ceiling(quiet + LoadPeriods.Delay(scenario.Workload, quiet + warmup));
             ExperimentDefinition experiment =
                 SteadyLoad.AtWorst(scenario, rate, seed, quiet, warmup, window) with { Thresholds = conditions };
             RunResult result = await runner.RunAsync(experiment, end ?? EarlyEnd.Never, cancellation).ConfigureAwait(false);
-            Duration known = result.Leaders.Count == 0 ? Duration.Zero
-                : Duration.FromMilliseconds(result.Leaders[0].StartMs) + LeaderAnnouncementTime(scenario);
+            LeaderSpan? first = result.Leaders.MaxBy(span => span.Leader == experiment.Simulation.Leader);
+            Duration known = first is null ? Duration.Zero : Duration.FromMilliseconds(first.StartMs) + LeaderAnnouncementTime(scenario);
             if (known <= quiet || attempt == AttemptsMax)
                 return new SteadyRun(ProbeLength.AsRun(experiment, result), result, quiet);
             quiet = Ceiling(known);
@@ -51,26 +44,6 @@ internal sealed class SteadyRunner(IProbeRunner runner, EarlyEnd? end = null)
     /// second attempt costs a whole run.</summary>
     public static Duration FirstElection(ExperimentDefinition scenario) =>
         Ceiling((scenario.Consensus.ElectionTimeoutMax * 3L) + (LeaderAnnouncementTime(scenario) * 5L));
-
-    /// <summary>Holds elections without load until a far leader wins, or else takes the slowest winner: a validator cannot win if its
-    /// votes take longer than the election timeout. The load of a run starts after its election, so it does not change the
-    /// winner.</summary>
-    private async Task<ulong> SeedThatElectsAsync(
-        FarLeaders far, ExperimentDefinition scenario, ulong first, CancellationToken cancellation)
-    {
-        ExperimentDefinition idle = new SteadyLoad(0, Duration.Zero, FirstElection(scenario)) { Clients = SteadyClients.Plain }
-            .On(scenario with { Thresholds = [] });
-        (ulong Seed, double Distance) slowest = (first, 0);
-        for (ulong election = 0; election < ElectionsMax && !far.IsFar(slowest.Distance); election++)
-        {
-            // The seeds of a study are consecutive, and this step keeps them apart.
-            ulong seed = unchecked(first + (election * CapacitySettings.SeedsMax));
-            RunResult result = await runner.RunAsync(idle with { Seed = seed }, cancellation).ConfigureAwait(false);
-            if (result.Leaders is [.., var last] && far.DistanceOf(last.Leader) > slowest.Distance)
-                slowest = (seed, far.DistanceOf(last.Leader));
-        }
-        return slowest.Seed;
-    }
 
     /// <summary>Time until every node knows a new leader: a heartbeat interval plus the longest latency.</summary>
     private static Duration LeaderAnnouncementTime(ExperimentDefinition scenario) =>

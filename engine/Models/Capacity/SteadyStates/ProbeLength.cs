@@ -31,6 +31,9 @@ public sealed record ProbeLength(Duration Warmup, Duration FirstLook, Duration L
     /// <summary>The time after which the load repeats; null if it is even. Every window has whole periods.</summary>
     public Duration? Period { get; init; }
 
+    /// <summary>The calls that make bad answers come in clusters; null if there are none, or if the probe takes no care of them.</summary>
+    public RareCalls? Calls { get; init; }
+
     /// <summary>The length that a design needs at a load.</summary>
     /// <param name="design">The design.</param>
     /// <param name="target">The load and the service level.</param>
@@ -48,11 +51,15 @@ public sealed record ProbeLength(Duration Warmup, Duration FirstLook, Duration L
         Duration firstLook = LoadPeriods.Whole(design.Workload, Whole(Steps * finality, Steps * longestCall, stall));
         Duration plain = Whole(care.Seconds, care.Transactions / target.Tps, ForCheckpoints(design, target.Tps).Seconds);
         Duration least = LoadPeriods.Whole(design.Workload, Duration.Max(firstLook, plain));
+        var met = RareCalls.Of(design, target);
+        RareCalls? judged = care.JudgesRareCalls ? met : null;
+        var forCalls = Duration.FromSeconds(judged?.SecondsToPass ?? met?.SecondsToMeet ?? 0);
         if (care.AwaitsRareEvents)
-            least = LoadPeriods.WholeCycles(design, Duration.Max(least, target.WindowForLongCalls(design)));
+            least = LoadPeriods.WholeCycles(design, Duration.Max(least, forCalls));
         Duration most = least.Seconds > SecondsMax ? least
             : Duration.Max(least * care.Patience, Whole(Steps * care.Transactions / target.Tps));
-        return new(warmup, firstLook, least, LoadPeriods.Whole(design.Workload, most)) { Period = LoadPeriods.Of(design.Workload) };
+        most = LoadPeriods.Whole(design.Workload, Duration.Max(most, Duration.FromSeconds(judged?.SecondsToGiveUp ?? 0)));
+        return new(warmup, firstLook, least, most) { Period = LoadPeriods.Of(design.Workload), Calls = judged };
     }
 
     /// <summary>Returns an experiment with the window that its run really had.</summary>
@@ -107,6 +114,9 @@ public sealed record ProbeLength(Duration Warmup, Duration FirstLook, Duration L
 /// <param name="AwaitsRareEvents">Whether the window waits for rare calls, and for a checkpoint to meet a peak of the load.</param>
 public sealed record ProbeCare(double Seconds, double Transactions, long Patience, bool AwaitsRareEvents)
 {
+    /// <summary>Whether a load with rare calls passes only if its limits hold beyond chance. That can take a long window.</summary>
+    public bool JudgesRareCalls { get; init; } = AwaitsRareEvents;
+
     /// <summary>For ranking designs, and for loads far from the knee. It may be optimistic.</summary>
     public static ProbeCare Rough { get; } = new(1, 200, 4, AwaitsRareEvents: false);
 

@@ -1,5 +1,8 @@
 using Aurigraph.Capacity.Ceilings;
+using Aurigraph.Capacity.Planning;
+using Aurigraph.Capacity.Search;
 using Aurigraph.Experiment;
+using Aurigraph.Experiment.Faults;
 using Aurigraph.Measurement;
 using Aurigraph.Units;
 using static System.FormattableString;
@@ -8,12 +11,19 @@ namespace Aurigraph.Capacity.SteadyStates;
 
 /// <summary>Decides whether a run sustains its load. It is a pure function of the run's figures and the design's ceilings, and also judges
 /// a run that still goes on. Only the window counts, because what happens before the first leader says nothing about capacity.
-/// <para>A load is sustained if it passes every check below. A check also says whether a longer window could change its answer.</para>
+/// <para>A load is sustained if it passes every check below. A check also says whether a longer window could change its answer. With
+/// <see cref="RareCalls"/>, a load that is close to a limit is undecided.</para>
 /// </summary>
 public sealed class SteadyState
 {
     /// <summary>Refusals and late transactions come in clusters. So their share is doubtful within this factor of its limit.</summary>
     private const double ShareDoubt = 3;
+
+    // With rare calls, the standard deviations from its limit at which a share passes, fails, and leaves no doubt that it fails. A pass
+    // needs more of them than a failure, because an optimistic figure does more harm.
+    private const double ExcessToPass = -2;
+    private const double ExcessToFail = 1;
+    private const double ExcessCertain = 3;
 
     /// <summary>A backlog must grow by this share of the load to count.</summary>
     private const double GrowthMin = 0.005;
@@ -39,6 +49,7 @@ public sealed class SteadyState
     private readonly RunResult _result;
     private readonly SteadinessSeries _series;
     private readonly Duration? _period;
+    private readonly RareCalls? _calls;
     private readonly int _from;
 
     // The shortest window in which a load can pass.
@@ -47,7 +58,9 @@ public sealed class SteadyState
     private SteadyState(ExperimentDefinition experiment, RunResult result, ProbeLength? length)
     {
         _series = result.Steadiness ?? throw new ArgumentException("The result has no steadiness series.", nameof(result));
-        (_experiment, _result, _period) = (ProbeLength.AsRun(experiment, result), result, length?.Period);
+        (_experiment, _result) = (ProbeLength.AsRun(experiment, result), result);
+        _period = length is null ? LoadPeriods.Of(experiment.Workload with { Trace = null }) : length.Period;
+        _calls = length is null ? RareCalls.Of(experiment, new PlanTarget(Stated, experiment.Thresholds)) : length.Calls;
         _from = _series.SamplesBefore(experiment.Warmup);
         _leastSeconds = (length?.Least ?? experiment.Duration).Seconds;
     }
@@ -76,8 +89,9 @@ public sealed class SteadyState
             return new SteadyVerdict(SteadyOutcome.Unsettled, "no transaction was due in the window") { IsDoubtful = true };
         // Causes come before their effects, because the first failure gives the reason.
         SteadyVerdict[] checks =
-            [run.Ends(), run.Refusals(), run.Backlog(), run.Queries(), .. run.ServiceLevel(), .. run.SlowGrowth()];
-        SteadyVerdict[] failures = Array.FindAll(checks, check => check.Outcome != SteadyOutcome.Sustained);
+            [run.Ends(), run.Refusals(), run.Backlog(), run.Queries(), .. run.ServiceLevel(), .. run.SlowGrowth(), run.EnoughSeen()];
+        SteadyVerdict[] failures = [.. checks.Where(check => check.Outcome != SteadyOutcome.Sustained)
+            .OrderBy(check => check.Outcome == SteadyOutcome.Undecided)];
         return run.WithCeilings(failures is [var first, ..] ? first with { IsDoubtful = failures.All(failure => failure.IsDoubtful) }
             : Passes with { IsDoubtful = checks.Any(check => check.IsDoubtful) });
     }
@@ -153,7 +167,8 @@ public sealed class SteadyState
             {
                 SteadyVerdict byShare = Within(LateShare(condition.Limit), 1 - (percentile / 100), failure);
                 // The percentiles of a partial result rank all transactions that are under way as the slowest.
-                yield return _result.Partial ? byShare : (fails ? failure : Passes) with { IsDoubtful = byShare.IsDoubtful };
+                yield return _result.Partial || _calls is not null ? byShare
+                    : (fails ? failure : Passes) with { IsDoubtful = byShare.IsDoubtful };
             }
             else
             {
@@ -186,7 +201,9 @@ public sealed class SteadyState
     /// before the shortest window is over.</summary>
     private IEnumerable<SteadyVerdict> SlowGrowth()
     {
-        if (_series.Lags.FirstOrDefault(lag => lag.Restored is not null) is { } restored)
+        // A node that was down may need a snapshot without being slow.
+        bool restarts = _experiment.Faults.Any(fault => fault is CrashFault { RestartAfter: not null });
+        if (!restarts && _series.Lags.FirstOrDefault(lag => lag.Restored is not null) is { } restored)
             yield return Ended(restored.RestoredAtSeconds, $"{restored.Restored} falls out of the retained log");
         if (Covered < 1)
         {
@@ -198,6 +215,16 @@ public sealed class SteadyState
         yield return FillTrend.First(_series.Fills, _from, _series.StepSeconds) is { } fills ? Filling(fills)
             : Passes with { IsDoubtful = FillTrend.MayBeGrowing(_series.Fills, _from) };
     }
+
+    /// <summary>The window has a whole period of the load, and enough rare calls.</summary>
+    private SteadyVerdict EnoughSeen() =>
+        _experiment.Duration < _period ? Undecided("the measurement is shorter than one period of the bursts")
+        : _calls is { } calls && Seconds < calls.SecondsToPass ? Undecided(calls) : Passes;
+
+    private SteadyVerdict Undecided(RareCalls calls) =>
+        Undecided($"calls of the kind `{calls.Kind}` are too rare to show in {NumberFormat.Span(Seconds)} that the limits hold");
+
+    private static SteadyVerdict Undecided(string reason) => new(SteadyOutcome.Undecided, reason) { IsDoubtful = true };
 
     private SteadyVerdict Lagging(LagTrend lag) =>
         new(SteadyOutcome.Filling, $"{lag.Node} does not keep up: it loses {NumberFormat.Milliseconds(lag.Share * 1e3)} per second")
@@ -216,10 +243,12 @@ public sealed class SteadyState
     };
 
     /// <summary>A store that receives more than it can merge fails the load, even if its buffers hide that for minutes. Other ceilings
-    /// are estimates of what a run shows, so a load above one only has to pass for longer.</summary>
+    /// are estimates of what a run shows, so a load above one only has to pass for longer. Real processes have the costs of their
+    /// machine, which the ceilings do not know.</summary>
     private SteadyVerdict WithCeilings(SteadyVerdict shown)
     {
-        ExceededCeiling? exceeded = _experiment.Workload.Closed is null && Stated > 0 ? ExceededCeiling.At(_experiment, Stated) : null;
+        bool hasCeilings = _result.Mode != "live" && _experiment.Workload.Closed is null && Stated > 0;
+        ExceededCeiling? exceeded = hasCeilings ? ExceededCeiling.At(_experiment, Stated) : null;
         if (exceeded is not { SecondsToStall: { } seconds, Ceiling.Tps: var merged })
             return exceeded is not null && shown.Outcome == SteadyOutcome.Sustained ? MayPass : shown;
         SteadyVerdict stalls = Ended(seconds, Invariant($"the state store merges the changes of only {merged:0} transactions per second"));
@@ -234,9 +263,19 @@ public sealed class SteadyState
     }
 
     /// <summary>Judges a share of bad answers against the share that is allowed.</summary>
-    private SteadyVerdict Within(double share, double allowed, SteadyVerdict failure) => share > allowed
-        ? failure with { IsDoubtful = share * Covered <= ShareDoubt * allowed }
-        : Passes with { IsDoubtful = share * ShareDoubt > allowed };
+    private SteadyVerdict Within(double share, double allowed, SteadyVerdict failure)
+    {
+        if (_calls is not { } calls || share <= 0)
+        {
+            return share > allowed ? failure with { IsDoubtful = share * Covered <= ShareDoubt * allowed }
+                : Passes with { IsDoubtful = share * ShareDoubt > allowed };
+        }
+        double excess = calls.Excess(share, allowed, Seconds);
+        // The throughput between two clusters says nothing about the load that would pass.
+        double? keptUp = failure.KeptUpTps < LoadShares.CarriedBriefly * Offered ? failure.KeptUpTps : null;
+        return excess >= ExcessToFail ? failure with { IsDoubtful = excess < ExcessCertain, KeptUpTps = keptUp }
+            : excess > ExcessToPass ? Undecided(calls) : Passes;
+    }
 
     /// <summary>What has no answer in a partial result may still get one.</summary>
     private long UnderWay(Distribution answers) => _result.Partial ? answers.Unfinished : 0;

@@ -34,4 +34,7 @@ public enum SteadyOutcome
 
     /// <summary>Only a longer window can decide.</summary>
     Unsettled,
+
+    /// <summary>Nothing has failed, but the window had too few rare calls or bursts to show that the limits hold.</summary>
+    Undecided,
 }

@@ -25,6 +25,14 @@ public sealed record ScenarioCapacity
     /// <summary>The highest sustained rate; null unless the outcome is <see cref="CapacityOutcome.Sustained"/>.</summary>
     public required KneeEstimate? Knee { get; init; }
 
+    /// <summary>If rare calls leave the loads above the knee undecided: the lowest load that failed, transactions per second. The
+    /// <see cref="Remark"/> then gives the reason. Otherwise null.</summary>
+    public double? UndecidedUpTo { get; init; }
+
+    /// <summary>Whether rare calls end its load well below every ceiling. The short runs that rank settings do not see such a
+    /// limit.</summary>
+    public bool IsLimitedByCalls => UndecidedUpTo is not null && Limit?.Kind == LimitKind.ServiceLevel;
+
     /// <summary>A full run at 70 % of the knee; null without a knee.</summary>
     public required LoadPoint? AtSeventyPercent { get; init; }
 
@@ -55,8 +63,9 @@ public sealed record ScenarioCapacity
     /// It is 0 if they did so at no load that was tried, and null if no restart was tried.</summary>
     public double? RecoveringTps { get; init; }
 
-    /// <summary>The condition under which its nodes count as caught up; null without a knee.</summary>
-    public Threshold? CaughtUp => AtKnee is { } point ? RestartTrial.CaughtUp(point.Result) : null;
+    /// <summary>The condition under which its nodes keep up; null without a knee. It limits the median of their lag, so that it also
+    /// holds in a run with a restart from which they recover.</summary>
+    public Threshold? CaughtUp => AtKnee is { } point ? RestartTrial.CaughtUp(point.Result, "p50") : null;
 
     /// <summary>The knee as a round figure that is at most 2.5 % lower, but not below a planned load that it sustains; null without a
     /// knee.</summary>
@@ -165,11 +174,15 @@ public sealed record LoadPoint(double Rate, RunResult Result)
 public sealed record RoleMemory(Units.NodeRole Role, string Container, long Peak, long Limit);
 
 /// <summary>How much the knee rises with more of one resource, or of several together.</summary>
-/// <param name="Resource">Name as in the ceilings; several names are joined by " + ".</param>
+/// <param name="Resources">Their names, as in the ceilings; at least one.</param>
 /// <param name="Factor">How much larger the resource is, for example 1.25. Whole cores can make it larger than requested.</param>
 /// <param name="Knee">The knee with the larger resource, transactions per second.</param>
 /// <param name="Gain">Relative rise of the knee: 0.24 for 24 %.</param>
-public sealed record RelaxationGain(string Resource, double Factor, double Knee, double Gain);
+public sealed record RelaxationGain(IReadOnlyList<string> Resources, double Factor, double Knee, double Gain)
+{
+    /// <summary>The names, joined by " + ".</summary>
+    public string Resource => string.Join(" + ", Resources);
+}
 
 /// <summary>How far one input moves the knee within its uncertainty.</summary>
 /// <param name="Input">Key of the scenario or of the cost table.</param>

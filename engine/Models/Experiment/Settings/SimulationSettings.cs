@@ -34,6 +34,10 @@ public sealed record SimulationSettings(SimulationDetail Detail)
     /// <summary>Whether the run ends with a last transaction of each kind at each admitting node, after all faults are over.</summary>
     public bool Closing { get; init; }
 
+    /// <summary>The validator to which the first leader hands over; none to let the election decide. No scenario key sets it: searches
+    /// use it to try the slowest leader.</summary>
+    public NodeId Leader { get; init; }
+
     /// <summary>Roughly how many bytes of memory a run of an experiment needs in full detail.</summary>
     public static double FullBytesOf(ExperimentDefinition experiment)
     {

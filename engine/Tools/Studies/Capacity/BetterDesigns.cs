@@ -6,7 +6,9 @@ using Aurigraph.Experiment;
 using Aurigraph.Reports.Capacity;
 using Aurigraph.Runs;
 using Aurigraph.Scenarios;
+using Aurigraph.Studies.Capacity.Questions;
 using Aurigraph.Studies.Planning;
+using Aurigraph.Units;
 
 namespace Aurigraph.Studies.Capacity;
 
@@ -20,12 +22,18 @@ internal sealed class BetterDesigns(LoadedScenario scenario, CapacitySettings se
     /// <summary>A step starts from settings that have won a contest already, so it tries fewer candidates.</summary>
     private const int CandidatesOfStep = 3;
 
-    /// <summary>The best settings; null if the scenario sustains its planned load as written, or no settings help.</summary>
+    /// <summary>The best settings; null if the scenario sustains its planned load as written, if rare calls limit it, or if no
+    /// settings help.</summary>
     /// <param name="found">The capacity of the scenario as written.</param>
     /// <param name="cancellation">Cancels the search.</param>
-    public async Task<BestSettings?> SettingsAsync(ScenarioCapacity found, CancellationToken cancellation) =>
-        found.NeedsBetterSettings && await FindAsync(SearchFrom(scenario), scenario, found.Knee?.Mid ?? 0, cancellation)
-            .ConfigureAwait(false) is { } best ? await WrittenAsync(best, step: null, cancellation).ConfigureAwait(false) : null;
+    public async Task<BestSettings?> SettingsAsync(ScenarioCapacity found, CancellationToken cancellation)
+    {
+        if (!found.NeedsBetterSettings || found.IsLimitedByCalls
+            || await FindAsync(SearchFrom(scenario), scenario, ToBeat(found), cancellation).ConfigureAwait(false) is not { } best)
+            return null;
+        double? withAll = await Task.Run(() => WithAllValidators(best, cancellation), cancellation).ConfigureAwait(false);
+        return await WrittenAsync(best with { WithAllValidatorsTps = withAll }, step: null, cancellation).ConfigureAwait(false);
+    }
 
     /// <summary>The steps after the best settings that gain something. They end where the planned load is reached.</summary>
     /// <param name="found">The capacity of the scenario, with its best settings.</param>
@@ -38,9 +46,11 @@ internal sealed class BetterDesigns(LoadedScenario scenario, CapacitySettings se
         BestSettings? last = found.Tuned;
         foreach (bool buys in (bool[])[false, true])
         {
-            if (!found.NeedsBetterSettings || planned <= 0 || last?.RecommendedTps >= planned)
+            if (!found.NeedsBetterSettings || planned <= 0 || last?.RecommendedTps >= planned
+                || (last?.Judged ?? found).IsLimitedByCalls)
                 break;
-            var start = new Start(last?.Changes ?? [], last?.SustainedTps ?? found.Knee?.Mid ?? 0);
+            var start =
+                new Start(last?.Changes ?? [], last is null ? ToBeat(found) : last.Judged?.UndecidedUpTo ?? last.SustainedTps);
             if (await StepAsync(start, buys, cancellation).ConfigureAwait(false) is not { } step)
                 continue;
             steps.Add(step);
@@ -50,13 +60,26 @@ internal sealed class BetterDesigns(LoadedScenario scenario, CapacitySettings se
         return [.. steps];
     }
 
+    /// <summary>A design that only reaches an undecided load may be no better.</summary>
+    private static double ToBeat(ScenarioCapacity found) => found.UndecidedUpTo ?? found.Knee?.Mid ?? 0;
+
     private static Task<BestSettings?> FindAsync(SettingsSearch search, LoadedScenario from, double knee, CancellationToken cancellation) =>
         search.FindAsync(from.Experiment, from.Reading.ContainerGroups, knee, cancellation);
 
-    private SettingsSearch SearchFrom(LoadedScenario from, int candidatesMax = 10, bool divides = false) =>
+    private double? WithAllValidators(BestSettings best, CancellationToken cancellation)
+    {
+        static int Validators(ExperimentDefinition design) => design.Deployment.Nodes(NodeRole.Validator).Count();
+        if (Validators(best.Experiment) >= Validators(scenario.Experiment))
+            return null;
+        IEnumerable<string> kept = LayoutWords.Entries(scenario, c => c.Role == NodeRole.Validator).Select(entry => $"{entry}.nodes");
+        SettingsSearch search = SearchFrom(scenario, alsoFixed: [.. kept]);
+        return Math.Min(best.SustainedTps, search.Estimate(scenario.Experiment, scenario.Reading.ContainerGroups, cancellation));
+    }
+
+    private SettingsSearch SearchFrom(LoadedScenario from, int candidatesMax = 10, bool divides = false, string[]? alsoFixed = null) =>
         new(runner, settings.Conditions, changes => DesignFile.Changed(from, changes)?.Experiment)
         {
-            Fixed = settings.Fixed,
+            Fixed = [.. settings.Fixed, .. alsoFixed ?? []],
             Horizon = settings.Horizon,
             CandidatesMax = candidatesMax,
             Divides = divides,

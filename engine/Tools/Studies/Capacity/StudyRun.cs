@@ -168,7 +168,8 @@ public sealed class StudyRun
     }
 
     private static IEnumerable<ulong> SeedsOf(CapacitySettings settings, List<ScenarioCapacity> done, ExperimentDefinition first) =>
-        done.Select(s => settings.SeedsFor(s.Experiment, s.Knee?.Mid ?? 0)).MaxBy(seeds => seeds.Count()) ?? settings.Seeds(first);
+        done.Select(s => settings.SeedsFor(s.Experiment, s.Knee?.Mid ?? 0, s.UndecidedUpTo is not null)).MaxBy(seeds => seeds.Count())
+        ?? settings.Seeds(first);
 
     private CapacityStudy Study(SearchSet searches, IReadOnlyList<ScenarioCapacity> found)
     {

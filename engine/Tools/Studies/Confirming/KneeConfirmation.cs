@@ -120,8 +120,8 @@ public sealed class KneeConfirmation(ILedgerWorlds worlds, Func<double> machineS
     private static double TransactionsPerMerge(ExperimentDefinition design)
     {
         IReadOnlyList<Container> all = design.Deployment.Containers;
-        string place = CeilingLadder.Of(design) is [var limit, ..] ? limit.Where : "";
-        Container limiting = all.FirstOrDefault(c => place.StartsWith(c.Id, StringComparison.Ordinal))
+        ResourcePlace? place = CeilingLadder.Of(design) is [var limit, ..] ? ResourcePlace.Parse(limit.Where) : null;
+        Container limiting = all.FirstOrDefault(c => place?.IsAt(c.Id, c.Host, c.Nodes) == true)
             ?? all.First(c => c.Role == NodeRole.Validator);
         return StoreModel.Of(design, limiting).TransactionsPerMerge;
     }

@@ -3,6 +3,7 @@ using Aurigraph.Checkers;
 using Aurigraph.Experiment;
 using Aurigraph.Experiment.Faults;
 using Aurigraph.Simulation.Actors;
+using Aurigraph.Simulation.Elections;
 using Aurigraph.Simulation.Faults;
 using Aurigraph.Simulation.Files;
 using Aurigraph.Simulation.Load;
@@ -81,6 +82,7 @@ internal sealed class SimulatedWorld : IDisposable
         Faults = new FaultDriver(Kernel, this);
         Closing = experiment.Simulation.Closing ? new Closing(this) : null;
         Recorder.NodeStopped += OnNodeFailed;
+        ChosenLeader.Await(this);
         StartNodes();
         if (experiment.ModelsProcessMemory)
             _ = new FootprintKeeper(this);

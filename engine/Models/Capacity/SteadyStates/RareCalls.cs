@@ -1,0 +1,72 @@
+using Aurigraph.Applications.Mixes;
+using Aurigraph.Capacity.Ceilings;
+using Aurigraph.Capacity.Planning;
+using Aurigraph.Experiment;
+using Aurigraph.Measurement;
+
+namespace Aurigraph.Capacity.SteadyStates;
+
+/// <summary>The calls of a mix that are both rare and long. Each holds up everything behind it, so late transactions and failed queries
+/// come in clusters. A run has as many independent observations as it has clusters, however many transactions it has. Their number has
+/// a Poisson distribution, which says how far a share of bad answers can be trusted.</summary>
+/// <param name="Kind">The name of the longest kind.</param>
+/// <param name="PerSecond">The mean rate of the calls; above 0.</param>
+/// <param name="ClusterSeconds">A cluster has the answers of this many seconds of the load; above 0.</param>
+/// <param name="ShareMin">The smallest share of bad answers that a limit allows, 0 to 1; 1 if there is no limit.</param>
+public sealed record RareCalls(string Kind, double PerSecond, double ClusterSeconds, double ShareMin)
+{
+    /// <summary>The number of calls in a window then varies by about a fifth.</summary>
+    private const double CallsMin = 30;
+
+    /// <summary>A guess: a shorter call disturbs no more than a large batch does, unless a limit on finality is tight.</summary>
+    private const double LongSeconds = 0.025;
+
+    /// <summary>Beyond this share of the time in calls, queues are so long that an overload shows without any statistics.</summary>
+    private const double BusyMax = 0.7;
+
+    // The clusters that the strictest limit allows in the shortest and in the longest window of a probe.
+    private const double ClustersLeast = 6;
+    private const double ClustersMost = 60;
+
+    /// <summary>No probe waits longer than this many seconds, which take about half a minute to simulate for a small network.</summary>
+    private const double SecondsMax = 2_400;
+
+    /// <summary>The seconds in which a run meets enough calls to show their usual effect; at most five minutes.</summary>
+    public double SecondsToMeet => Math.Min(300, Math.Ceiling(CallsMin / PerSecond));
+
+    /// <summary>The shortest window that can show that every limit holds, in seconds.</summary>
+    public double SecondsToPass => Math.Max(SecondsToMeet, SecondsFor(ClustersLeast));
+
+    /// <summary>The seconds after which a load that is still in doubt is left undecided.</summary>
+    public double SecondsToGiveUp => Math.Max(SecondsToMeet, SecondsFor(ClustersMost));
+
+    /// <summary>Returns the rare calls of a design at a load; null if there are none, or if they run for too little of the time to
+    /// break any limit.</summary>
+    public static RareCalls? Of(ExperimentDefinition design, PlanTarget target)
+    {
+        ArgumentNullException.ThrowIfNull(design);
+        ArgumentNullException.ThrowIfNull(target);
+        double longSeconds = target.FinalityLimits.Select(limit => limit.Seconds / 2).Append(LongSeconds).Min();
+        bool IsRareAndLong(TransactionKind kind) => kind.Share * ProbeCare.Usual.Transactions < CallsMin
+            && kind.CpuNs / 1e9 >= longSeconds && target.Tps * kind.Share * kind.CpuNs / 1e9 >= LoadShares.RefusedMax;
+        TransactionKind[] kinds = [.. design.Workload.Mix?.Kinds.Where(IsRareAndLong) ?? []];
+        if (kinds.MaxBy(kind => kind.CpuNs) is not { } longest)
+            return null;
+        // A guess: a call makes the arrivals of half its time late. Calls that queue form longer clusters, as in an M/G/1 queue.
+        double idle = 1 - Math.Min(BusyMax, LongCalls.Of(design, target.Tps).Tps * kinds.Sum(kind => kind.Share * kind.CpuNs / 1e9));
+        double cluster = longest.CpuNs / 1e9 / 2 / (idle * idle);
+        double ofQueries = design.Workload.QueriesPerTransaction > 0 ? LoadShares.RefusedMax : 1;
+        double strictest = target.FinalityLimits.Select(limit => 1 - limit.Share).Append(ofQueries).Min();
+        return new RareCalls(longest.Name, target.Tps * kinds.Sum(kind => kind.Share), cluster, strictest);
+    }
+
+    /// <summary>By how many standard deviations a share of bad answers exceeds its limit; negative if it is below. The square root of a
+    /// Poisson count has a standard deviation of one half, whatever its mean.</summary>
+    /// <param name="share">The share that was seen, 0 to 1.</param>
+    /// <param name="allowed">The share that is allowed, 0 to 1.</param>
+    /// <param name="seconds">The length of the window.</param>
+    public double Excess(double share, double allowed, double seconds) =>
+        2 * (Math.Sqrt(share * seconds / ClusterSeconds) - Math.Sqrt(allowed * seconds / ClusterSeconds));
+
+    private double SecondsFor(double clusters) => Math.Min(SecondsMax, Math.Ceiling(clusters * ClusterSeconds / ShareMin));
+}
