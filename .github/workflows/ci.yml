@@ -1,9 +1,10 @@
-# A sample workflow for GitHub Actions, where it has not run yet. Copy it to .github/workflows/ci.yml.
+# Checks this repository, and builds the files of a release for a tag. To check your own scenarios, copy samples/github-actions.yml instead.
 name: ci
 
 on:
   push:
     branches: [main]
+    tags: ['v*']
   pull_request:
   schedule:
     - cron: '17 2 * * 0'   # every Sunday, for the job `studies`
@@ -57,3 +58,21 @@ jobs:
         run: dotnet run --project scenarios/CommandLine -c Release -- check samples/quickstart.yaml
       - name: Run real nodes
         run: dotnet run --project scenarios/CommandLine -c Release --no-build -- run samples/live-4-validators.yaml --live
+
+  release:
+    if: github.ref_type == 'tag'
+    needs: tests
+    runs-on: ubuntu-latest
+    timeout-minutes: 60
+    steps:
+      - uses: actions/checkout@v4
+      - uses: actions/setup-dotnet@v4
+        with:
+          global-json-file: global.json
+      - name: Build the packages and the single files
+        run: .ci/release "$GITHUB_REF_NAME"
+      - uses: actions/upload-artifact@v4
+        with:
+          name: aurigraph-sim-${{ github.ref_name }}
+          path: artifacts/release
+          if-no-files-found: error
