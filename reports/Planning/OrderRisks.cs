@@ -12,8 +12,8 @@ internal static class OrderRisks
     /// <summary>A spread placement group of EC2 takes this many machines in a zone.</summary>
     private const int SpreadGroupMax = 7;
 
-    /// <summary>The usual margin has failed with real processes at twice this rate; see docs/trust/accuracy.md. Where it begins to fail is
-    /// a guess: about the highest rate that has run at full speed.</summary>
+    /// <summary>The usual margin has failed with real processes at twice this rate; see scenarios/validation/README.md. Where it begins to
+    /// fail is a guess: about the highest rate that has run at full speed.</summary>
     private const double UsualMarginTpsMax = 250_000;
 
     /// <summary>The highest use of a resource with which a design above that rate has been confirmed.</summary>

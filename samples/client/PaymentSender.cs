@@ -6,7 +6,7 @@ using Grpc.Core;
 namespace Aurigraph.SampleClient;
 
 /// <summary>Pays each payment at most once and finds out its fate, also if streams break. It follows the recipe of
-/// docs/guide/clients.md, with one stream for each round. For a network with <c>crypto.scheme: none</c>.</summary>
+/// docs/guide/applications.md, with one stream for each round. For a network with <c>crypto.scheme: none</c>.</summary>
 /// <param name="nodes">The admitting nodes; at least one.</param>
 /// <param name="headers">The token, if the nodes have one.</param>
 /// <param name="transactionBytes"><c>transaction_bytes</c> of /api/v11/info.</param>

@@ -2,7 +2,7 @@ using static Aurigraph.Architecture.Tests.SourceSearch;
 
 namespace Aurigraph.Architecture.Tests;
 
-/// <summary>Forbids the ways of failing by chance that one line of a test shows. CONTRIBUTING.md says what to write instead.</summary>
+/// <summary>Forbids the ways of failing by chance that one line of a test shows. tests/README.md says what to write instead.</summary>
 public sealed class ChanceTests
 {
     [Fact]

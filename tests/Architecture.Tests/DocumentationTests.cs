@@ -78,6 +78,26 @@ public sealed class DocumentationTests
         "*.cs *.csproj *.y*ml *.csv".Split(' ').SelectMany(pattern => RepositoryFolder.Files("", pattern))
             .SelectMany(file => Matches(file, @"(?<it>docs/[a-z/-]+\.md)").Where(page => !Exists(page)).Select(page => $"{file}: {page}")));
 
+    /// <summary>Messages, help, reports and scripts link to pages by their paths, and some name a section by its title.</summary>
+    [Fact]
+    public void Every_section_that_code_or_a_script_cites_exists()
+    {
+        string[] files =
+        [
+            .. "*.cs *.csproj *.y*ml *.csv *.proto *.sh *.js".Split(' ').SelectMany(pattern => RepositoryFolder.Files("", pattern)),
+            .. Directory.EnumerateFiles(RepositoryFolder.PathOf(".ci"), "*", SearchOption.AllDirectories),
+        ];
+        string[] links = [.. files.SelectMany(f => Matches(f, @"(?<it>(docs|tests|scenarios)/[A-Za-z0-9/.-]+\.md(#[a-z0-9-]+)?)"))];
+        string[] titles = [.. files.SelectMany(f => Matches(f, @"""(?<it>[A-Z][a-z ]+)\\?"" in the ("" \+\s+"")?manual"))];
+        string[] headings = [.. RepositoryFolder.Files("docs", "*.md").SelectMany(page => Matches(page, "(?m)^#+ (?<it>.+)$"))];
+
+        Assert.Contains(links, link => link.Contains('#', StringComparison.Ordinal));
+        Assert.DoesNotContain(links.Select(link => link.Split('#')), link =>
+            !Exists(link[0]) || (link.Length > 1 && !Anchors(link[0]).Contains(link[1], StringComparer.OrdinalIgnoreCase)));
+        Assert.NotEmpty(titles);
+        Assert.Empty(titles.Except(headings, StringComparer.Ordinal));
+    }
+
     [Fact]
     public void The_readme_has_the_standard_commands()
     {

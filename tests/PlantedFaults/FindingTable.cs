@@ -24,7 +24,7 @@ internal static class FindingTable
         has the first seed, counted from 1, that showed the fault. The tests try that seed first, and all others when it no longer shows the
         fault.
 
-        For faults in `engine/Protocol/Consensus`, the trial is [`fuzz --core`](../../docs/guide/debugging.md#fuzzing). For all others,
+        For faults in `engine/Protocol/Consensus`, the trial is [`fuzz --core`](../../docs/guide/faults.md#fuzzing). For all others,
         the last column says whether 500 seeds of `fuzz` find the fault in the whole simulated network. It is empty if the present draws
         have not been tried; `AURIGRAPH_FUZZ_FAULTS=500` tries them. Faults at the end of the table have no other trial.
         For each of them, the folder `Scenarios` has a scenario that shows it, and the tests replay that.

@@ -3,8 +3,8 @@ using Aurigraph.Units;
 namespace Aurigraph.Experiment;
 
 /// <summary>The versions of the protocol between nodes that this release speaks. A version names both what may be sent on a connection and
-/// what may enter the log and the state. Each release speaks the newest version of the release before it. docs/operating/upgrades.md lists
-/// what each version adds. The node itself lies below this assembly, and reads them from <see cref="PeerVersions"/>.</summary>
+/// what may enter the log and the state. Each release speaks the newest version of the release before it. docs/reference/compatibility.md
+/// lists what each version adds. The node itself lies below this assembly, and reads them from <see cref="PeerVersions"/>.</summary>
 public static class ProtocolVersions
 {
     /// <inheritdoc cref="PeerVersions.WithArchiveParts"/>

@@ -20,7 +20,7 @@ internal static class SweepCommand
     /// <summary>Creates the command.</summary>
     public static Command Create()
     {
-        var file = new Argument<string>("FILE") { Description = "A sweep file; see docs/guide/sweeps.md." };
+        var file = new Argument<string>("FILE") { Description = "A sweep file; see docs/reference/results.md#sweeps." };
         Option<string> output = CommonArguments.Output("Results are written to DIR/<name>/.");
         Option<bool> json = CommonArguments.Json("Prints only sweep.json to standard output.");
         var force = new Option<bool>("--force")

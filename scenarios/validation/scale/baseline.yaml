@@ -1,4 +1,4 @@
-# What `run --live --compare` simulated before the scale model ran; see docs/trust/accuracy.md.
+# What `run --live --compare` simulated before the scale model ran; see scenarios/validation/README.md.
 schema: aurigraph.sim/1
 name: baseline-projected
 description: The baseline of 26 nodes under the 776K transactions a second claimed for it

@@ -1,4 +1,4 @@
-# What `run --live --compare` simulated before the scale model ran; see docs/trust/accuracy.md.
+# What `run --live --compare` simulated before the scale model ran; see scenarios/validation/README.md.
 schema: aurigraph.sim/1
 name: option-a-projected
 description: "Option A, 36 nodes, under the load claimed for the baseline"

@@ -1,4 +1,4 @@
-# What `run --live --compare` simulated before the scale model ran; see docs/trust/accuracy.md.
+# What `run --live --compare` simulated before the scale model ran; see scenarios/validation/README.md.
 schema: aurigraph.sim/1
 name: option-b-projected
 description: "Option B, 51 nodes, under its planned 1.0M transactions a second"

@@ -1,4 +1,4 @@
-# What `run --live --compare` simulated before the scale model ran; see docs/trust/accuracy.md.
+# What `run --live --compare` simulated before the scale model ran; see scenarios/validation/README.md.
 schema: aurigraph.sim/1
 name: option-c-projected
 description: "Option C, 65 nodes, under its planned 1.2M transactions a second"

@@ -1,6 +1,6 @@
 schema: aurigraph.sim/1
 name: one-validator
-description: One validator with more contracts than it can execute. docs/trust/measurements.md compares it on one and on two threads.
+description: One validator with more contracts than it can execute. tests/Benchmarks/measurements.md compares it on one and on two threads.
 warmup: 5s
 duration: 6s
 drain: 10s

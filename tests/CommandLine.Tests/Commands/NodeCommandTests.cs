@@ -106,7 +106,7 @@ public sealed class NodeCommandTests : IDisposable
             .Exits(ExitCode.Usage).Error;
 
         Assert.Contains("node.pem", error, StringComparison.Ordinal);
-        Assert.Contains("docs/operating/security.md shows how to make them", error, StringComparison.Ordinal);
+        Assert.Contains("docs/reference/security.md shows how to make them", error, StringComparison.Ordinal);
     }
 
     private string BasePort => $"live.basePort={_port.ToString(CultureInfo.InvariantCulture)}";

@@ -1,6 +1,6 @@
 namespace Aurigraph.CommandLine.Tests.Documentation;
 
-/// <summary>A fenced block of a document. CONTRIBUTING.md describes the marks.</summary>
+/// <summary>A fenced block of a document. tests/README.md describes the marks.</summary>
 /// <param name="Start">Index of its first line in the document, counted from 0.</param>
 /// <param name="Marks">The words after the opening fence.</param>
 /// <param name="Lines">Its lines.</param>

@@ -4,7 +4,7 @@ namespace Aurigraph.CommandLine.Tests.Documentation;
 [Collection(nameof(ReferencePage))]
 public sealed class MeasurementTablesTests
 {
-    private static readonly ReferencePage Page = new("docs/trust/measurements.md");
+    private static readonly ReferencePage Page = new("tests/Benchmarks/measurements.md");
 
     private static readonly Row[] Rows =
     [

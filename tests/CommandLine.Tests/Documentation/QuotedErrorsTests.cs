@@ -10,6 +10,7 @@ namespace Aurigraph.CommandLine.Tests.Documentation;
 public sealed class QuotedErrorsTests
 {
     private static readonly IReadOnlyList<PredictedRow> Rows = RowsOf("live");
+    private static readonly ReferencePage Validation = new("scenarios/validation/README.md");
 
     [Fact]
     public void The_readme_has_the_errors_of_the_validation_set()
@@ -44,7 +45,7 @@ public sealed class QuotedErrorsTests
 
     [Fact]
     public void The_manual_says_how_often_an_interval_contains_a_design_that_it_has_not_seen() =>
-        new ReferencePage("docs/trust/accuracy.md").HasPart("intervals",
+        Validation.HasPart("intervals",
         [
             "| figure | designs inside the 90 % interval | span of the interval |",
             "| --- | ---: | ---: |",
@@ -55,7 +56,7 @@ public sealed class QuotedErrorsTests
 
     [Fact]
     public void The_manual_tests_finality_and_its_intervals_on_further_busy_designs() =>
-        new ReferencePage("docs/trust/accuracy.md").HasPart("busy",
+        Validation.HasPart("busy",
         [
             "| set | figure | bias | worst error | within a factor of 1.5 | the same at the measured speed | inside the 90 % interval |",
             "| --- | --- | ---: | ---: | ---: | ---: | ---: |",
@@ -75,10 +76,10 @@ public sealed class QuotedErrorsTests
 
     [Fact]
     public void The_manual_has_the_errors_on_emulated_hardware() =>
-        new ReferencePage("docs/trust/accuracy.md").HasPart("emulated", ConfirmedDesigns.Table());
+        Validation.HasPart("emulated", ConfirmedDesigns.Table());
 
     [Fact]
-    public void The_manual_has_the_errors_of_mixes() => new ReferencePage("docs/trust/accuracy.md").HasPart("mixes",
+    public void The_manual_has_the_errors_of_mixes() => Validation.HasPart("mixes",
     [
         "| figure | designs | mean error | bias | worst error | mean error at the measured speed | designs inside the 90 % interval |",
         "| --- | ---: | ---: | ---: | ---: | ---: | ---: |",
@@ -87,7 +88,7 @@ public sealed class QuotedErrorsTests
     ]);
 
     [Fact]
-    public void The_manual_has_the_errors_of_records() => new ReferencePage("docs/trust/accuracy.md").HasPart("records",
+    public void The_manual_has_the_errors_of_records() => Validation.HasPart("records",
     [
         "| figure | designs | mean error | bias | worst error |",
         "| --- | ---: | ---: | ---: | ---: |",

@@ -71,13 +71,13 @@ public sealed class ReferenceTests
     [Fact]
     public void Every_safety_property_is_explained_with_the_words_of_its_violation()
     {
-        var page = new ReferencePage("docs/trust/safety.md");
+        var page = new ReferencePage("docs/reference/safety.md");
         page.Explains("Properties", [.. SafetyMonitor.Properties, "linearizability"]);
         Assert.DoesNotContain(page.Rows("Properties"), r => !Sources.Value.Contains($"\"{r[1]}: ", StringComparison.Ordinal));
     }
 
     [Fact]
-    public void The_page_on_trust_has_the_recorded_errors_for_other_systems()
+    public void The_page_on_validation_has_the_recorded_errors_for_other_systems()
     {
         static double Number(string cell) => double.Parse(cell, CultureInfo.InvariantCulture);
         (string Name, double Rows, double Mean, double Bias, double Worst)[] tables =
@@ -92,7 +92,7 @@ public sealed class ReferenceTests
         double rows = tables.Sum(t => t.Rows);
         string total = $"Predictions are off by **{tables.Sum(t => t.Rows * t.Mean) / rows:0} % on average** and " +
             $"**{tables.Max(t => Math.Abs(t.Worst)):0} % at worst**, over {rows} published measurements that they were not fitted to.";
-        var page = new ReferencePage("docs/trust/accuracy.md");
+        var page = new ReferencePage("scenarios/validation/README.md");
         const string Heading = "Errors for other systems";
         int line = Array.IndexOf(page.Lines, "## " + Heading) + 2;
         page.Is([.. page.Lines[..line], total, .. page.Lines[(line + 1)..]]);

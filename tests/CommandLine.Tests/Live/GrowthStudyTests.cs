@@ -5,7 +5,7 @@ using Xunit.Abstractions;
 
 namespace Aurigraph.CommandLine.Tests.Live;
 
-/// <summary>The procedure of docs/operating/upgrades.md, with the 51 nodes of Option B and the 65 of Option C, as a scale model.</summary>
+/// <summary>The procedure of docs/reference/rollouts.md, with the 51 nodes of Option B and the 65 of Option C, as a scale model.</summary>
 [Trait("Category", "slow")]
 [Collection(SerialCollection.Name)]
 public sealed class GrowthStudyTests(ITestOutputHelper output)

@@ -5,7 +5,7 @@ using Aurigraph.Units;
 
 namespace Aurigraph.CommandLine.Tests.Live;
 
-/// <summary>The steps of docs/operating/recovery.md. Only the backup needs an orderly stop, so the others kill.</summary>
+/// <summary>The steps of docs/operating/upgrades.md. Only the backup needs an orderly stop, so the others kill.</summary>
 [Trait("Category", "live")]
 [Collection(SerialCollection.Name)]
 public sealed class RecoveryTests

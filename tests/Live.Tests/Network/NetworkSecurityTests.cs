@@ -128,7 +128,7 @@ public sealed class NetworkSecurityTests : IDisposable
         string path = Path.Combine(_folder.FullName, "nothing.pem");
         File.WriteAllText(path, "nothing");
         CertificateException refused = Assert.Throws<CertificateException>(() => NetworkSecurity.Load(path, path, path));
-        Assert.Contains("docs/operating/security.md shows how to make them", refused.Message, StringComparison.Ordinal);
+        Assert.Contains("docs/reference/security.md shows how to make them", refused.Message, StringComparison.Ordinal);
         Assert.Throws<CertificateException>(() => NetworkSecurity.Load(path + ".missing", path, path));
     }
 

@@ -14,7 +14,7 @@ using static Aurigraph.Studies.Tests.Planning.GivenNeeds;
 
 namespace Aurigraph.Studies.Tests.Planning;
 
-/// <summary>The rules of an experienced engineer, which docs/guide/order-rules.md lists.</summary>
+/// <summary>The rules of an experienced engineer, which docs/reference/orders.md lists.</summary>
 public sealed class OrderRuleTests
 {
     private static readonly Needs Zones = Plain with { Zones = 3 };

@@ -16,7 +16,7 @@ internal sealed record RandomCases(long First, long Count, int Threads)
 
     private long End => First + Count;
 
-    /// <summary>The cases from 1 on, unless the environment selects others. CONTRIBUTING.md lists the variables.</summary>
+    /// <summary>The cases from 1 on, unless the environment selects others. tests/README.md lists the variables.</summary>
     /// <exception cref="FormatException">A variable is not a positive number.</exception>
     public static RandomCases Selected(long? count, int? threads)
     {

@@ -9,7 +9,8 @@ namespace Aurigraph.Capacity.Hardware;
 /// <param name="Model">Its figures.</param>
 public sealed record NamedDisk(string Name, string Words, DiskModel Model)
 {
-    /// <summary>From the slowest to the fastest. docs/guide/what-if.md says where the figures come from, and which are guesses.</summary>
+    /// <summary>From the slowest to the fastest. docs/reference/capacity.md says where the figures come from, and which are
+    /// guesses.</summary>
     public static IReadOnlyList<NamedDisk> All { get; } =
     [
         Of("cloud-volume", "cloud volumes", 125 << 20, 3_000, 32, readMicroseconds: 1_050, syncMicroseconds: 2_000),

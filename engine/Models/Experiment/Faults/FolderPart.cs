@@ -1,6 +1,6 @@
 namespace Aurigraph.Experiment.Faults;
 
-/// <summary>What an operator repairs in a data folder, as docs/operating/recovery.md describes it.</summary>
+/// <summary>What an operator repairs in a data folder, as docs/operating/upgrades.md describes it.</summary>
 public enum FolderPart
 {
     /// <summary>A segment file of the archive.</summary>

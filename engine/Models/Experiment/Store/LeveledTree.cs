@@ -10,7 +10,7 @@ namespace Aurigraph.Experiment;
 /// first.</para>
 /// <para>Source: the cost of merging is proportional to the growth factor, O'Neil et al., The log-structured merge-tree, Acta Informatica
 /// 33(4), 1996. The half was measured with RocksDB, for states of 8, 32 and 128 write buffers
-/// (docs/trust/measurements.md).</para></summary>
+/// (tests/Benchmarks/measurements.md).</para></summary>
 public sealed class LeveledTree
 {
     /// <summary>How many files of level 0 are merged at once.</summary>

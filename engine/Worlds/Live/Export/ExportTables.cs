@@ -1,6 +1,6 @@
 namespace Aurigraph.Live.Export;
 
-/// <summary>The layout of the export's tables, which docs/operating/services.md describes for users.</summary>
+/// <summary>The layout of the export's tables, which docs/reference/services.md describes for users.</summary>
 internal static class ExportTables
 {
     /// <summary>The layout that this program writes. It refuses a database with another.</summary>

@@ -54,7 +54,7 @@ public sealed class NetworkSecurity : IDisposable
         if (ErrorOf(_own, node) is { } error)
             throw new CertificateException(
                 $"Cannot use {certificatePath}{(node.IsNone ? "" : $" for {node}")}, since no other node would accept it: {error}; "
-                + "docs/operating/security.md shows how to make them.");
+                + "docs/reference/security.md shows how to make them.");
     }
 
     /// <inheritdoc/>
@@ -191,7 +191,7 @@ public sealed class NetworkSecurity : IDisposable
         {
             throw new CertificateException(
                 $"Cannot use {what}: {failure.Message.TrimEnd('.')}. Expected {expected} in PEM form; "
-                + "docs/operating/security.md shows how to make them.",
+                + "docs/reference/security.md shows how to make them.",
                 failure);
         }
     }

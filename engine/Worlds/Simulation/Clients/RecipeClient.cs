@@ -8,8 +8,8 @@ using Aurigraph.Units;
 
 namespace Aurigraph.Simulation.Clients;
 
-/// <summary>A client beside the load that follows the recipe of docs/guide/clients.md with a payer of its own. It sends its open transfers
-/// again to another node whenever a stream ends, and checks every answer that it gets.</summary>
+/// <summary>A client beside the load that follows the recipe of docs/guide/applications.md with a payer of its own. It sends its open
+/// transfers again to another node whenever a stream ends, and checks every answer that it gets.</summary>
 /// <param name="world">The world.</param>
 /// <param name="ledger">Knows what was really executed.</param>
 /// <param name="draws">The source of randomness.</param>

@@ -8,7 +8,7 @@ using Aurigraph.Units;
 
 namespace Aurigraph.Simulation.Peers;
 
-/// <summary>Says from which protocol version on a release can read something, as docs/operating/upgrades.md lists it. The numbers are
+/// <summary>Says from which protocol version on a release can read something, as docs/reference/compatibility.md lists it. The numbers are
 /// written out, so that a wrong constant in the node does not also change its checker.</summary>
 internal static class OlderReleases
 {

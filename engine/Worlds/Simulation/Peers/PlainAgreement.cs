@@ -5,7 +5,8 @@ using Aurigraph.Units;
 namespace Aurigraph.Simulation.Peers;
 
 /// <summary>Says which protocol version a network must come to use, and so which transactions it must take. It follows the rules of
-/// docs/operating/upgrades.md, from which nodes run and which releases they have. It never asks a node what it has agreed on.</summary>
+/// docs/reference/compatibility.md, from which nodes run and which releases they have. It never asks a node what it has agreed
+/// on.</summary>
 /// <param name="world">A world in full detail.</param>
 internal sealed class PlainAgreement(SimulatedWorld world)
 {

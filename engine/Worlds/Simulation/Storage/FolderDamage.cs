@@ -7,7 +7,7 @@ using Aurigraph.Units;
 
 namespace Aurigraph.Simulation.Storage;
 
-/// <summary>Damage to one part of a data folder, and the row of "After damage" in docs/operating/recovery.md that repairs it. The names of
+/// <summary>Damage to one part of a data folder, and the row of "After damage" in docs/operating/upgrades.md that repairs it. The names of
 /// the files come from the manual, so a node that used other names would fail here.</summary>
 /// <param name="Part">The part.</param>
 /// <param name="Holder">The folder that has the damaged file or folder.</param>

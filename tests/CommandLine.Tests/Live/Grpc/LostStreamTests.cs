@@ -6,7 +6,7 @@ using Aurigraph.Units;
 
 namespace Aurigraph.CommandLine.Tests.Live.Grpc;
 
-/// <summary>The sample client, which follows the recipe of docs/guide/clients.md, while its node is killed.</summary>
+/// <summary>The sample client, which follows the recipe of docs/guide/applications.md, while its node is killed.</summary>
 [Trait("Category", "live")]
 [Trait("Suite", "promises")]
 [Collection(LiveCollection.Name)]

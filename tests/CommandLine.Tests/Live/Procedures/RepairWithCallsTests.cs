@@ -3,7 +3,7 @@ using Aurigraph.Units;
 
 namespace Aurigraph.CommandLine.Tests.Live.Procedures;
 
-/// <summary>The repairs and the backup of docs/operating/recovery.md, with contracts, a mix and an application.</summary>
+/// <summary>The repairs and the backup of docs/operating/upgrades.md, with contracts, a mix and an application.</summary>
 [Trait("Category", "live")]
 [Collection(LiveCollection.Name)]
 public sealed class RepairWithCallsTests
