@@ -19,8 +19,8 @@ internal static class StepWords
     public static string Sentence(StepToTarget step) =>
         $"{CapacityWords.Capital(Action(step))}: {NumberFormat.Count(step.Design.SustainedTps)} TPS.";
 
-    /// <summary>The steps of a study in one sentence, each with the load that also recovers from a restart, and what the last
-    /// gives up beyond the best settings. Empty if there are none.</summary>
+    /// <summary>The loads of the steps that also recover from a restart; empty if there are none. If a step sustains the planned load
+    /// on the same hardware, that comes first, with what it gives up beyond the best settings.</summary>
     public static string Summary(StudyView view)
     {
         string[] steps =
@@ -28,10 +28,15 @@ internal static class StepWords
             .. view.Study.Steps.Index().Where(step => step.Item.Design.RecommendedTps > 0).Select(step =>
                 $"{NumberFormat.Count(step.Item.Design.RecommendedTps)} TPS with {Thing(step.Item)}{(step.Index > 0 ? " too" : "")}"),
         ];
-        if (steps.Length == 0)
-            return "";
-        string[] lost = [.. view.Study.Steps[^1].Design.GivesUp.Except(view.Subject?.Capacity.Tuned?.GivesUp ?? [])];
-        return $"You can run {string.Join(", and ", steps)}.{(lost.Length == 0 ? "" : $" Then {LoadWords.List(lost)}.")}";
+        string loads = string.Join(", and ", steps);
+        if (view is not { Study.Steps: [{ Kind: StepKind.Division, Design: var divided } first, ..], Subject: { } subject }
+            || divided.SustainedTps < subject.Need)
+            return steps.Length == 0 ? "" : $"You can run {loads}.";
+        string[] lost = [.. divided.GivesUp.Except(subject.Capacity.Tuned?.GivesUp ?? [])];
+        string price = lost.Length == 0 ? "" : $", but then {LoadWords.List(lost)}";
+        string restart = divided.RecommendedTps >= subject.Need ? ""
+            : steps.Length == 0 ? " It did not recover from a restart." : $" To recover from a restart, run {loads}.";
+        return $"With {Thing(first)}, the same hardware sustains the planned {NumberFormat.Count(subject.Need)} TPS{price}.{restart}";
     }
 
     /// <summary>Whether the best settings or a step make the planned load of the subject safe.</summary>

@@ -112,6 +112,31 @@ public sealed class KneeSearchTests
         Assert.InRange(found.Bracket.Sustained!.Value, 2_000 / 1.035, 2_000);
     }
 
+    [Theory]
+    [InlineData(200)]
+    [InlineData(1_000)]
+    [InlineData(9_000)]
+    public async Task With_rare_calls_the_knee_is_a_range_around_the_load_that_reaches_the_limit(double guess)
+    {
+        // Calls that meet make 1 % of the transactions late at 1,000 TPS, and four times as many at twice the load.
+        static RunResult Late(RunResult result) => result with
+        {
+            Thresholds = [new ThresholdOutcome("finality.p99 < 500ms", 400, true, false)],
+            FinalityCurve = [new(0, 10), new(Math.Max(1, 100 - Math.Pow(result.Throughput.OfferedTps / 1_000, 2)), 500), new(100, 900)],
+        };
+        ExperimentDefinition design = SampleRun.Network(0, "thresholds=[finality.p99 < 500ms]",
+            "workload.mix=[{name: pay, share: 99.98%}, {name: rare, share: 0.02%, cpu: 400ms}]");
+        var probe = new LoadProbe(new ScriptedRunner(_ => 1e6, Late), design.Thresholds);
+
+        FoundKnee found = await new KneeSearch(probe, new ProbeLog(), KneeSearch.UsualResolution)
+            .FindAsync(design, 1, guess, CancellationToken.None);
+
+        (double low, double high) = (found.Bracket.Sustained!.Value, found.Bracket.Refused!.Value);
+        Assert.InRange(1_000, low * 1.1, high);
+        Assert.InRange(high, low, 2 * low);
+        Assert.Contains("calls of the kind `rare` are too rare", found.Undecided!.Reason, StringComparison.Ordinal);
+    }
+
     private static Task<FoundKnee> FindAsync(ScriptedRunner runner, double guess, double resolution = KneeSearch.UsualResolution,
         double lowest = 1, double highest = 1e6, bool isThorough = false) =>
         new KneeSearch(new LoadProbe(runner, []), new ProbeLog(), resolution)

@@ -46,6 +46,32 @@ public sealed class BestSettingsTests
     }
 
     [Fact]
+    public void Formulas_raise_a_flow_limit_that_is_the_lowest_ceiling_and_leave_the_mempool_alone()
+    {
+        SettingsCandidate best = Peaks(Load("costs.diskBandwidth=1GB/s", "mempool.maxInFlight=20")).MaxBy(peak => peak.Score)!;
+
+        Assert.Contains("mempool.maxInFlight=", best.Id, StringComparison.Ordinal);
+        Assert.DoesNotContain("mempool.maxBytes", best.Id, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task A_restart_is_tried_when_the_most_log_must_be_replayed()
+    {
+        // The contract allows 1,000 TPS. At 700, three seconds are caught up in seven, but a further 20 s of the log take over a minute.
+        async Task<double?> RecoveringAsync(string interval)
+        {
+            LoadedScenario design = Load("deployment.containers[0].nodes=1", "storage.state=memory", "batching.maxDelay=80ms",
+                "costs.diskBandwidth=1GB/s", "deployment.containers[1].cores=2", "workload.mix=[{name: call, share: 100%, cpu: 1ms}]",
+                "workload.stages[0].rate=700/s", $"storage.checkpointInterval={interval}");
+            var judge = new DesignJudge(new SimulatedProbes(1, null), Settings with { Conditions = [] }, design.Experiment, new ProbeLog());
+            return (await judge.JudgeAsync(CancellationToken.None)).RecoveringTps;
+        }
+
+        Assert.Equal(700, await RecoveringAsync("1s"));
+        Assert.InRange((await RecoveringAsync("20s"))!.Value, 300, 550);
+    }
+
+    [Fact]
     public void No_setting_changes_hardware_signatures_or_archives() => Assert.DoesNotContain(
         Peaks(Load()).SelectMany(peak => peak.Changes).Select(change => change.Path.Split('.')[^1]),
         key => key is "count" or "cores" or "memory" or "verify" or "follow");
@@ -115,6 +141,7 @@ public sealed class BestSettingsTests
         Assert.True(best.SustainedTps > 5 * study.Scenarios[0].Knee!.Mid, $"{best.SustainedTps}");
         Assert.InRange(run.Throughput.CommittedTps / best.RecommendedTps, 0.99, 1.01);
         Assert.Contains(best.Judged!.CaughtUp, written.Experiment!.Thresholds);
+        Assert.InRange(best.WithAllValidatorsTps!.Value, 1, best.SustainedTps);
         Assert.InRange(run.Finality.P95!.Value, 1, 200);
         Assert.Equal(["costs.diskBandwidth"], study.Contrast!.Changes[0].Keys);
         Assert.InRange(study.Contrast.Changes[0].Gain, 0.6, 1.3);

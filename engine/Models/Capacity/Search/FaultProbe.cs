@@ -16,8 +16,11 @@ internal sealed record FaultProbe(IProbeRunner Runner, ExperimentDefinition Desi
 {
     private static readonly Duration WindowMin = Duration.FromSeconds(5);
 
+    /// <summary>Time under load before the crash; at least <see cref="DesignTrial.Warmup"/>.</summary>
+    public Duration Loaded { get; init; } = DesignTrial.Warmup;
+
     /// <summary>The instant of the crash.</summary>
-    public Duration At => Quiet + DesignTrial.Warmup;
+    public Duration At => Quiet + Loaded;
 
     /// <summary>Runs the design through a crash.</summary>
     /// <param name="target">The load, and the conditions that must hold after the recovery.</param>
@@ -36,10 +39,10 @@ internal sealed record FaultProbe(IProbeRunner Runner, ExperimentDefinition Desi
             Period = LoadPeriods.Of(Design.Workload),
             Calls = RareCalls.Of(Design, target),
         };
-        Duration before = (outage ?? Duration.Zero) + recovery;
-        ExperimentDefinition experiment = SteadyLoad.AtWorst(Design, target.Tps, seed, Quiet, DesignTrial.Warmup, before + length.Most) with
+        Duration start = At + (outage ?? Duration.Zero) + recovery, afterWarmup = start + length.Most - Quiet - DesignTrial.Warmup;
+        ExperimentDefinition experiment = SteadyLoad.AtWorst(Design, target.Tps, seed, Quiet, DesignTrial.Warmup, afterWarmup) with
         {
-            Warmup = At + before,
+            Warmup = start,
             Duration = length.Most,
             Faults = [new CrashFault(At, victim, outage, null, null)],
             Thresholds = target.ServiceLevel,

@@ -24,6 +24,9 @@ internal sealed class RestartTrial(
     private static readonly double[] Shares = [1, 0.9, 0.75, 0.5];
     private static readonly Duration Outage = Duration.FromSeconds(3);
 
+    /// <summary>The trial waits no longer for a checkpoint, so it is optimistic for longer intervals.</summary>
+    private static readonly Duration ReplayMax = Duration.FromSeconds(60);
+
     /// <summary>Whether a restart says anything about a design. Without syncs, it loses data by the user's choice.</summary>
     public static bool Suits(ExperimentDefinition design) => design.Storage.Sync != SyncMode.None;
 
@@ -76,10 +79,21 @@ internal sealed class RestartTrial(
     private static bool IsOfWindow(Threshold condition) =>
         condition.Metric.Contains("finality", StringComparison.Ordinal) || condition.Metric.Contains("latency", StringComparison.Ordinal);
 
+    /// <summary>A node replays its log since its last whole checkpoint. So the load starts with one checkpoint, and the leader crashes
+    /// just before the next. Records bring checkpoints forward, and leave little to replay.</summary>
+    private FaultProbe AtWorstInstant()
+    {
+        if (design.Storage is not { WritesWholeCheckpoints: true, CheckpointInterval: { } interval } || design.RecordLimits().HasRecords)
+            return new FaultProbe(runner, design, undisturbed.Quiet);
+        var replayed = Duration.Min(interval, ReplayMax);
+        Duration quiet = replayed * (long)Math.Ceiling(undisturbed.Quiet.Seconds / replayed.Seconds);
+        return new FaultProbe(runner, design, quiet) { Loaded = Duration.Max(replayed, DesignTrial.Warmup) };
+    }
+
     private async Task<string?> FailureAfterAsync(double seconds, double tps, CancellationToken cancellation)
     {
         var target = new PlanTarget(tps, [.. serviceLevel.Where(IsOfWindow), CaughtUp(undisturbed.Result, "p95")]);
-        (_, string? failure) = await new FaultProbe(runner, design, undisturbed.Quiet)
+        (_, string? failure) = await AtWorstInstant()
             .RunAsync(target, undisturbed.Result.Seed, Fault.Leader, Outage, Duration.FromSeconds(seconds), cancellation)
             .ConfigureAwait(false);
         return failure;
