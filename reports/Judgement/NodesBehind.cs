@@ -11,7 +11,7 @@ namespace Aurigraph.Reports.Judgement;
 internal sealed record NodesBehind(IReadOnlyList<NodeFigures> Nodes, int Among)
 {
     /// <summary>Code of the warning.</summary>
-    public const string WarningCode = "run.nodes-behind";
+    public const string WarningCode = Measurement.Warning.NodesBehind;
 
     /// <summary>A guess: distance and relays add less lag than this, or than <see cref="Hops"/> times the validators' time to
     /// commit.</summary>

@@ -526,6 +526,9 @@ public sealed record Warning(string Code, string Text)
     /// <summary>Code of the warning that names nodes which did not catch up. The first screen always shows it.</summary>
     public const string NotCaughtUp = "run.not-caught-up";
 
+    /// <summary>Code of the warning that business or slim nodes apply the log much later than the validators.</summary>
+    public const string NodesBehind = "run.nodes-behind";
+
     /// <summary>For a void run: whether it asked too much of the real machine, so that a slower run may be valid.</summary>
     internal bool NeedsLargerSlowdown { get; init; }
 }

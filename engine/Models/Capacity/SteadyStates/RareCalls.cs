@@ -1,6 +1,8 @@
 using Aurigraph.Applications.Mixes;
 using Aurigraph.Capacity.Ceilings;
+using Aurigraph.Capacity.Draws;
 using Aurigraph.Capacity.Planning;
+using Aurigraph.Capacity.Search;
 using Aurigraph.Experiment;
 using Aurigraph.Measurement;
 
@@ -21,7 +23,7 @@ public sealed record RareCalls(string Kind, double PerSecond, double ClusterSeco
     /// <summary>A guess: a shorter call disturbs no more than a large batch does, unless a limit on finality is tight.</summary>
     private const double LongSeconds = 0.025;
 
-    /// <summary>Beyond this share of the time in calls, queues are so long that an overload shows without any statistics.</summary>
+    /// <summary>Beyond this utilisation, queues are so long that an overload shows without any statistics.</summary>
     private const double BusyMax = 0.7;
 
     // The clusters that the strictest limit allows in the shortest and in the longest window of a probe.
@@ -52,9 +54,12 @@ public sealed record RareCalls(string Kind, double PerSecond, double ClusterSeco
         TransactionKind[] kinds = [.. design.Workload.Mix?.Kinds.Where(IsRareAndLong) ?? []];
         if (kinds.MaxBy(kind => kind.CpuNs) is not { } longest)
             return null;
-        // A guess: a call makes the arrivals of half its time late. Calls that queue form longer clusters, as in an M/G/1 queue.
-        double idle = 1 - Math.Min(BusyMax, LongCalls.Of(design, target.Tps).Tps * kinds.Sum(kind => kind.Share * kind.CpuNs / 1e9));
-        double cluster = longest.CpuNs / 1e9 / 2 / (idle * idle);
+        // A guess: a call makes the arrivals of half its time late. Calls that queue form longer clusters, as in an M/G/1 queue, and a
+        // busy resource needs longer to work off their backlog.
+        double peak = LongCalls.Of(design, target.Tps).Tps;
+        double betweenCalls = 1 - Math.Min(BusyMax, peak * kinds.Sum(kind => kind.Share * kind.CpuNs / 1e9));
+        double spare = 1 - Math.Min(BusyMax, peak * TracePeak.Factor(design.Workload) / LowestCeiling.Of(design).Tps);
+        double cluster = longest.CpuNs / 1e9 / 2 / (betweenCalls * betweenCalls * spare);
         double ofQueries = design.Workload.QueriesPerTransaction > 0 ? LoadShares.RefusedMax : 1;
         double strictest = target.FinalityLimits.Select(limit => 1 - limit.Share).Append(ofQueries).Min();
         return new RareCalls(longest.Name, target.Tps * kinds.Sum(kind => kind.Share), cluster, strictest);

@@ -212,6 +212,9 @@ public sealed class SteadyState
         }
         foreach (LagTrend lag in LagTrend.Of(_experiment, _result).Where(lag => lag.Share > LagMin).OrderByDescending(lag => lag.Share))
             yield return lag.IsSignificant ? Lagging(lag) : Passes with { IsDoubtful = lag.Share > GrowthUnseen };
+        // A lag that every burst builds up has no trend.
+        if (_result.Warnings.Any(warning => warning.Code == Warning.NodesBehind))
+            yield return new SteadyVerdict(SteadyOutcome.MissesServiceLevel, "business or slim nodes lag far behind the leader");
         yield return FillTrend.First(_series.Fills, _from, _series.StepSeconds) is { } fills ? Filling(fills)
             : Passes with { IsDoubtful = FillTrend.MayBeGrowing(_series.Fills, _from) };
     }
