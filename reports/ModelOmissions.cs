@@ -7,8 +7,10 @@ public static class ModelOmissions
     /// names the subject.</summary>
     public static IReadOnlyList<string> Simulation { get; } =
     [
-        "Store: the cache is warm from the start and keeps blocks that compaction replaces; compaction is one thread with a simple "
-            + "schedule, so its pauses differ from those of a real store.",
+        "Node: it keeps no Merkle tree of the state and no public key for each account, which makes it cheaper than a ledger that does; "
+            + "its ML-DSA is slower than the fastest libraries.",
+        "Store: the cache keeps blocks that compaction replaces; compaction has a simple schedule, so its pauses differ from those of a "
+            + "real store.",
         "Runtime: garbage collections of young objects follow from the allocated bytes; the rare long ones of old objects happen only "
             + "if the scenario states pauses.",
         "CPU: quotas are accounted to the nanosecond; the 5 ms slices in which Linux assigns them to cores are not modelled, nor are "

@@ -11,7 +11,8 @@ internal static class CapacityCharts
     {
         yield return ("throughput", ThroughputBars.Of(view));
         yield return ("memory-use", MemoryUse.Of(view));
-        yield return ("load-finality", LoadFinalityDrawing.Of(view));
+        yield return ("load-finality", LoadFinalityDrawing.OfAdvice(view));
+        yield return ("load-finality-planned", LoadFinalityDrawing.Of(view));
         yield return ("ladder", LadderDrawing.Of(view));
         if (view.Subject is { Capacity: { Inputs.Count: > 0, Knee: not null } } subject)
             yield return ("tornado", TornadoDrawing.Of(subject));

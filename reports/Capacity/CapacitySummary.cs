@@ -12,12 +12,20 @@ namespace Aurigraph.Reports.Capacity;
 /// details.</summary>
 internal static class CapacitySummary
 {
+    /// <summary>A summary should fit twelve lines of 100 columns. With more scenarios than this, their table takes the room of the
+    /// longer sentences.</summary>
+    private const int RoomyMax = 2;
+
     public static IEnumerable<Block> Of(StudyView view)
     {
         var screen = FirstScreen.Of(view);
         string folder = Path.GetDirectoryName(view.Options.PagePath) ?? "";
         string file = screen.RemedyFile is { } name ? $" See {Path.Combine(folder, name)}." : "";
-        yield return Said(new("cause", screen.Cause), new("remedy", screen.Remedy + file), new("conditions", screen.Conditions));
+        bool isBrief = !view.Options.HasDetails;
+        bool isCrowded = isBrief && view.Scenarios.Count > RoomyMax;
+        string cause = isCrowded && view.Featured is { } featured ? LimitCause.Brief(featured) : screen.Cause;
+        string remedy = isBrief && view.Advice is { } advice ? advice.Brief : $"{screen.Remedy} {screen.Price}".TrimEnd();
+        yield return Said(new("cause", cause), new("remedy", remedy + file), new("conditions", screen.Conditions));
         yield return Said(ConfirmationWords.Of(view));
         if (view.Scenarios.Count > 0)
             yield return DecisionTables.Brief(view);
@@ -29,13 +37,18 @@ internal static class CapacitySummary
             .Select(s => new Fact("horizon", $"{s.Label} {s.Capacity.Horizon?.Sentence ?? "sustains no load"}")));
         if (view.Study.ServiceLevelReason.Length > 0)
             yield return Said(new Fact("service level", ServiceLevel.Explained(view.Study)));
-        string steps = view.Study.Steps.Count == 0 ? ""
+        yield return Said(new Fact("caveat", isBrief ? WorstRisk(view, screen) : screen.Caveat));
+        string steps = isBrief || view.Study.Steps.Count == 0 ? ""
             : $" See {LoadWords.List([.. view.Study.Steps.Select(step => Path.Combine(folder, StepWords.FileOf(step)))])}.";
-        yield return Said(new("caveat", screen.Caveat), new("hardware", screen.Hardware + steps));
+        string hardware = isBrief && view.Advice is not null ? StepWords.ForPlan(view) : screen.Hardware + steps;
+        yield return Said(new Fact("hardware", isCrowded && view.Advice is not null ? "" : hardware));
         foreach (Block detail in view.Options.HasDetails ? Details(view) : [])
             yield return detail;
         yield return Said(new Fact("report", view.Options.PagePath));
     }
+
+    private static string WorstRisk(StudyView view, FirstScreen screen) => screen.Caveat.Length == 0 ? ""
+        : Risks.Of(view) is [var worst, ..] ? $"A prediction. Worst case, {worst}." : "A prediction; the report says what it assumes.";
 
     private static Facts Said(params IEnumerable<Fact> facts) => Facts.OfSummary(facts.Where(fact => fact.Text.Length > 0));
 

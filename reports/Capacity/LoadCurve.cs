@@ -12,6 +12,26 @@ namespace Aurigraph.Reports.Capacity;
 internal sealed record LoadCurve(
     ScenarioView Scenario, IReadOnlyList<(double Rate, double Milliseconds)> Points, (double Rate, double Milliseconds)? Knee)
 {
+    /// <summary>What its label begins with.</summary>
+    public string Name { get; init; } = Scenario.Short;
+
+    /// <summary>Its class in the style sheet.</summary>
+    public string Css { get; init; } = Scenario.Series.Css;
+
+    /// <summary>The curves of the featured scenario as planned and of its recommended design; of all scenarios if there is no such
+    /// design.</summary>
+    public static IReadOnlyList<LoadCurve> OfAdvice(StudyView view)
+    {
+        if (view.Advice is not { Judged: { } advised, Scenario: var planned })
+            return Of(view);
+        LoadCurve[] both =
+        [
+            Of(planned, view) with { Name = "as planned", Css = "base" },
+            Of(advised, view) with { Name = "recommended design", Css = "advised" },
+        ];
+        return [.. both.Where(curve => curve.Points.Count > 0)];
+    }
+
     /// <summary>The curves of all scenarios that have at least one point.</summary>
     public static IReadOnlyList<LoadCurve> Of(StudyView view) =>
         [.. view.Scenarios.Select(s => Of(s, view)).Where(c => c.Points.Count > 0)];

@@ -48,6 +48,13 @@ internal sealed class StudyView
     /// <summary>The scenario that the first screen is about: the recommended one, or else the subject.</summary>
     public ScenarioView? Featured => Subject is null ? null : Recommendation.Chosen(this) ?? Subject;
 
+    /// <summary>The design that is recommended in place of the featured scenario; null if there is none.</summary>
+    public Advice? Advice => Featured is { } featured ? Advice.For(Study, featured) : null;
+
+    /// <summary>The subject with the settings of its owners' documents, where the catalog has it with smaller ones; otherwise
+    /// null.</summary>
+    public ExperimentDefinition? Documented => Study.Cases.Select(row => row.AsDocumented).FirstOrDefault(design => design is not null);
+
     /// <summary>The scenarios that the charts of the first screen have room for, in the requested order.</summary>
     public IReadOnlyList<ScenarioView> Charted => [.. Scenarios.Intersect(Scenarios.OrderBy(s => s != Featured).Take(ChartedMax))];
 

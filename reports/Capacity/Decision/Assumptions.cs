@@ -15,13 +15,6 @@ internal static class Assumptions
     private const int GuessesMax = 3;
     private const string SchemeKey = "crypto.scheme";
 
-    /// <summary>The values of <c>machine</c> in the reference cost tables. Any other table was measured where its user chose.</summary>
-    private static readonly string[] ReferenceMachine =
-    [
-        "2 cores, AMD EPYC (the costs of the node are converted from an Intel Xeon)",
-        "2 cores, AMD EPYC, Debian GNU/Linux 12 (bookworm), .NET 10.0.12",
-    ];
-
     /// <summary>The hardware and the guesses that decide the figures, for the first screen.</summary>
     public static string Deciding(StudyView view, ScenarioView scenario)
     {
@@ -33,8 +26,8 @@ internal static class Assumptions
             .. HasTestClients(design) ? ["cheap test clients"] : Array.Empty<string>(),
         ];
         string guessed = Guessed(scenario.Capacity) is [_, ..] guesses ? $" We guessed {LoadWords.List(guesses)}." : "";
-        string cut = view.Study.Cases.Any(row => row is { IsAsDocumented: true, Tps: 0 })
-            ? " The owners’ caches do not fit, so we cut them." : "";
+        string cut = view.Study.Cases.Any(row => row is { AsDocumented: not null, Tps: 0 })
+            ? " The owners’ caches do not fit, so we cut them, and we use RocksDB in place of their LevelDB." : "";
         return $"They assume {LoadWords.List(assumed)}.{guessed}{cut}";
     }
 
@@ -59,26 +52,6 @@ internal static class Assumptions
         SignatureScheme.Ed25519 or SignatureScheme.EcdsaP256 => $"{OrderWords.Scheme(scheme)} signatures",
         _ => $"quantum-safe {OrderWords.Scheme(scheme)} (Dilithium) signatures",
     };
-
-    /// <summary>What the figures "at best" assume beyond that, in one sentence; empty if there are none, or they assume nothing
-    /// more.</summary>
-    public static string AtBest(StudyView view)
-    {
-        ScenarioView[] tuned = [.. view.Scenarios.Where(scenario => scenario.Capacity.Tuned is not null)];
-        string[] assumed =
-        [
-            .. Where(HasFastCores, "a fast processor (AMD EPYC)"),
-            .. Where(best => !best.Storage.IsOnDisk, "transactions that use only balances"),
-        ];
-        return assumed.Length == 0 ? "" : $"The figures “at best” assume {string.Join(" and ", assumed)}.";
-
-        IEnumerable<string> Where(Func<ExperimentDefinition, bool> applies, string assumption)
-        {
-            string[] labels = [.. tuned.Where(scenario => applies(scenario.Capacity.Tuned!.Experiment)).Select(scenario => scenario.Label)];
-            if (labels.Length > 0)
-                yield return labels.Length == tuned.Length ? assumption : $"{assumption} for {LoadWords.List(labels)}";
-        }
-    }
 
     private static bool HasTestClients(ExperimentDefinition scenario) =>
         scenario is { Costs: { Node.IsStated: true, Software: null }, Workload.Protocol: ClientProtocol.Driver };
@@ -114,7 +87,4 @@ internal static class Assumptions
         "workload.accounts.count" => "the accounts",
         var path => UnknownCosts.IsOfDisk(path) ? "the disks" : $"the {CapacityWords.Input(input)}",
     };
-
-    private static bool HasFastCores(ExperimentDefinition best) => best.Machine.CoreSpeed >= 1
-        && best.Costs is { Software: null, Machine: { } machine } && ReferenceMachine.Contains(machine, StringComparer.Ordinal);
 }

@@ -14,9 +14,10 @@ internal static class Certainty
     public static string Of(StudyView view, ScenarioView scenario)
     {
         string software = view.Caveats.IsOfOtherSoftware ? "These figures are predictions."
-            : "These figures are predictions for this tool’s node, not measurements of other software.";
+            : "These figures are predictions for this tool’s node, which has no Merkle tree of the state, no public key for each account, "
+                + "and no fast ML-DSA.";
         string[] sentences = [software, Assumptions.Deciding(view, scenario), Peak(scenario.Capacity.Experiment.Workload),
-            Error(scenario.Capacity), Margin(scenario), Assumptions.AtBest(view)];
+            Error(scenario.Capacity), Margin(scenario)];
         return string.Join(' ', sentences.Where(sentence => sentence.Length > 0));
     }
 
@@ -42,7 +43,7 @@ internal static class Certainty
             return "";
         if (likely.Low >= need && AgedLimit.Of(scenario.Capacity) is { Likely: var (low, high) } aged && low < need && need <= high)
             return $"The real limit of {scenario.Label} {aged.When} may be {LoadWords.Range(low, high)}, so measure before you decide.";
-        return likely.High < need || likely.Low >= need ? "No likely error changes the verdict as written."
+        return likely.High < need || likely.Low >= need ? "No likely error changes the verdict."
             : $"The real limit of {scenario.Label} may be {LoadWords.Range(likely.Low, likely.High)}, so measure before you decide.";
     }
 }

@@ -15,6 +15,9 @@ internal sealed record FirstScreen(string Cause, string Remedy, string Condition
     /// <summary>The file with the scenario of the remedy; null if there is none.</summary>
     public string? RemedyFile { get; init; }
 
+    /// <summary>What the remedy gives up.</summary>
+    public string Price { get; init; } = "";
+
     /// <summary>The sentences of a study; all empty if it finished no scenario.</summary>
     public static FirstScreen Of(StudyView view)
     {
@@ -23,23 +26,24 @@ internal sealed record FirstScreen(string Cause, string Remedy, string Condition
         string conditions = scenario switch
         {
             { Decision.Verdict: GoVerdict.GoIf, Need: > 0 } => $"Roll it out only {scenario.Reason}.",
-            { AtBest: { Decision.Verdict: GoVerdict.GoIf, Need: > 0 } best } => $"Roll these settings out only {best.Reason}.",
+            _ when view.Advice is { Judged: { Decision.Verdict: GoVerdict.GoIf, Need: > 0 } best } advice && advice.Tps >= best.Need =>
+                $"Roll that design out only {best.Reason}.",
             _ => "",
         };
         string hardware = $"{StepWords.Summary(view)} {OtherHardware.Of(view)}".Trim();
         return new FirstScreen(LimitCause.Of(scenario), RemedyOf(view, scenario), conditions, hardware, Certainty.Of(view, scenario))
         {
-            RemedyFile = scenario.Capacity.Tuned is { ScenarioText: not null } ? SettingsWords.FileOf(scenario.Capacity.Name) : null,
+            RemedyFile = view.Advice?.File,
+            Price = view.Advice?.Price ?? "",
         };
     }
 
     private static string RemedyOf(StudyView view, ScenarioView scenario)
     {
+        if (view.Advice is { } advice)
+            return advice.Sentence;
         if (scenario.Capacity.Tuned is { } best)
-        {
-            string[] sentences = [SettingsWords.Remedy(scenario, best), SettingsWords.Validators(scenario, best), WithListedScheme(view)];
-            return string.Join(' ', sentences.Where(sentence => sentence.Length > 0));
-        }
+            return SettingsWords.WithoutRecovery(scenario, best);
         if (!scenario.Capacity.NeedsBetterSettings || view.Study.Partial)
             return "";
         if (scenario.Capacity.IsLimitedByCalls)
@@ -51,9 +55,4 @@ internal sealed record FirstScreen(string Cause, string Remedy, string Condition
         return "Other numbers of nodes, caches, batches and places for the balances were tried, and none helps."
             + (keys.Length == 0 ? "" : $" The limit depends on {LoadWords.List(keys)}.");
     }
-
-    /// <summary>Signature checks usually limit the best settings, so a scheme that is only a guess decides their load.</summary>
-    private static string WithListedScheme(StudyView view) =>
-        view.Study.Cases.FirstOrDefault(row => row is { ListedScheme: not null, BestTps: > 0 }) is { ListedScheme: { } scheme } listed
-            ? $"With {Assumptions.Signatures(scheme)}, it sustains {CaseWords.Best(listed)}." : "";
 }

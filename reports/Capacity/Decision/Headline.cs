@@ -29,7 +29,7 @@ internal static class Headline
         Standing subject = all.FirstOrDefault(s => s.Name == study.MostClaimed) ?? all[0];
         return all.FirstOrDefault(s => !s.Misses && s.Tps >= subject.Need) is { } enough
             ? $"{Sustains(enough, all)} Its margins and its tolerance of faults are not judged yet."
-            : $"Do not roll out {Names(Failing(all))} as written. {Sustains(subject, all)}";
+            : $"Do not roll out {Names(Failing(all))} as planned. {Sustains(subject, all)}";
     }
 
     private static string Approval(StudyView view, ScenarioView chosen)
@@ -40,8 +40,8 @@ internal static class Headline
         if (need <= 0)
             return $"{Sustains(standing, all)} The scenario plans no load to compare that with.";
         string planned = $"the planned {NumberFormat.Count(need)} TPS";
-        string first = chosen.Decision.Verdict == GoVerdict.Go ? $"Roll out {chosen.Label}: it sustains {planned} as written."
-            : $"{chosen.Label} sustains {planned} as written, but meet the conditions below before you roll it out.";
+        string first = chosen.Decision.Verdict == GoVerdict.Go ? $"Roll out {chosen.Label}: it sustains {planned}."
+            : $"{chosen.Label} sustains {planned}, but meet the conditions below before you roll it out.";
         string limit = chosen.Capacity.Knee is null ? "" : $" Its limit is about {LoadWords.About(standing.Tps)} TPS.{WithAge(standing)}";
         Standing[] failing = [.. all.Where(s => s.Misses && s != standing)];
         return first + limit + (failing.Length == 0 ? "" : $" Do not roll out {Names(failing)}.");
@@ -50,13 +50,17 @@ internal static class Headline
     private static string Refusal(StudyView view, ScenarioView subject)
     {
         IReadOnlyList<Standing> all = Standing.Of(view.Study);
-        string enough = subject.AtBest?.Decision.Verdict == GoVerdict.GoIf ? "may be enough" : "are enough";
-        string outlook = subject.Capacity.Tuned?.RecommendedTps >= subject.Need ? $", but other settings on the same hardware {enough}"
-            : view.Scenarios.All(s => s.Capacity is { Tuned: null, IsLimitedByCalls: false }) ? ", and other settings do not help" : "";
         Standing standing = all.First(s => s.Name == subject.Capacity.Name);
-        return subject.Capacity.Outcome == CapacityOutcome.Unbounded
-            ? $"{subject.Label} sustains at least {LoadWords.About(standing.Tps)} TPS. The search ended there, below the planned load."
-            : $"Do not roll out {Names(Failing(all))} as written{outlook}. {Sustains(standing, all)}";
+        if (subject.Capacity.Outcome == CapacityOutcome.Unbounded)
+        {
+            return $"{subject.Label} sustains at least {LoadWords.About(standing.Tps)} TPS. The search ended there, below the planned "
+                + "load.";
+        }
+        string refused = $"Do not roll out {Names(Failing(all))} as planned";
+        if (view.Advice is { } advice)
+            return $"{refused}. {Sustains(standing, [], Risks.WithOwnersStore(view))} {advice.Headline}";
+        bool isHopeless = view.Scenarios.All(s => s.Capacity is { Tuned: null, IsLimitedByCalls: false });
+        return $"{refused}{(isHopeless ? ", and other settings do not help" : "")}. {Sustains(standing, all, Risks.WithOwnersStore(view))}";
     }
 
     /// <summary>A baseline already runs, so nobody asks whether to roll it out.</summary>
@@ -68,7 +72,7 @@ internal static class Headline
 
     private static bool IsBaseline(Standing scenario) => ScenarioLabel.Family(scenario.Name) == "baseline";
 
-    private static string Sustains(Standing subject, IReadOnlyList<Standing> all)
+    private static string Sustains(Standing subject, IReadOnlyList<Standing> all, string aside = "")
     {
         string name = subject.IsCalculated ? $"By calculation, {subject.Label}" : subject.Label;
         if (subject.Tps <= 0)
@@ -77,7 +81,7 @@ internal static class Headline
             : $"{(subject.Misses ? " of" : ", enough for")} the planned {NumberFormat.Count(subject.Need)}";
         Standing? baseline = IsBaseline(subject) ? null : all.FirstOrDefault(s => IsBaseline(s) && s.Tps > 0);
         string compared = baseline is null ? "" : $", {Compared(subject.Tps / baseline.Tps)} the baseline";
-        return $"{name} sustains about {LoadWords.About(subject.Tps)} TPS{planned}{compared}.{WithAge(subject)}";
+        return $"{name} sustains about {LoadWords.About(subject.Tps)} TPS{planned}{aside}{compared}.{WithAge(subject)}";
     }
 
     /// <summary>A sentence with a space before it; empty if the highest load does not fall with the age of the ledger.</summary>

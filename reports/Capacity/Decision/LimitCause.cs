@@ -14,6 +14,12 @@ internal static class LimitCause
     public static string Of(ScenarioView scenario) => scenario.Capacity.UndecidedUpTo is null ? OfLimit(scenario)
         : $"{OfLimit(scenario)} {CapacityWords.Capital(Closed(scenario.Capacity.Remark))}";
 
+    /// <summary>Only the name of the limit, if a resource is the limit; otherwise the whole cause.</summary>
+    public static string Brief(ScenarioView scenario) =>
+        scenario.Capacity is { UndecidedUpTo: null, Limit: { Kind: LimitKind.Resource } limit } ? Named(limit) : Of(scenario);
+
+    private static string Named(KneeLimit limit) => $"The limit is {LoadWords.List([.. limit.Resources.Select(Phrase)])}.";
+
     private static string OfLimit(ScenarioView scenario) => scenario.Capacity switch
     {
         { IsLimitedByCalls: true, UndecidedUpTo: { } high, Limit: { } limit } =>
@@ -30,7 +36,7 @@ internal static class LimitCause
 
     private static string OfResource(ScenarioCapacity scenario, KneeLimit limit)
     {
-        string named = $"The limit is {LoadWords.List([.. limit.Resources.Select(Phrase)])}.";
+        string named = Named(limit);
         LimitingResource first = limit.Resources[0];
         if (scenario.Experiment.Workload.QueriesPerTransaction > 0 && first.Resource == Resources.AdmissionCpu)
             named += " That includes the time for answering queries.";

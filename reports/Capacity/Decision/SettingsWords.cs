@@ -11,43 +11,31 @@ internal static class SettingsWords
     /// <summary>The name of the file that has the scenario with these settings.</summary>
     public static string FileOf(string scenario) => $"{scenario}-{CapacityReport.SuffixOf(step: null)}.yaml";
 
-    /// <summary>The remedy, and the load that it allows if a restart must be survived.</summary>
-    public static string Remedy(ScenarioView scenario, BestSettings best)
-    {
-        string enough = best.SustainedTps >= scenario.Need ? ""
-            : $", {NumberFormat.Percent(best.SustainedTps / scenario.Need)} of the plan,";
-        string restart = best.RecommendedTps >= Math.Min(best.SustainedTps, scenario.Need) ? ""
-            : best.RecommendedTps > 0 ? $" To recover from a restart, stay at {NumberFormat.Count(best.RecommendedTps)}."
-            : " But it did not recover from a restart at any load that was tried.";
-        return $"The same hardware sustains {NumberFormat.Count(best.SustainedTps)} TPS{enough} with {Changes(scenario, best)}.{restart}";
-    }
+    /// <summary>Settings that cannot be recommended, because they did not recover from a restart.</summary>
+    public static string WithoutRecovery(ScenarioView scenario, BestSettings best) =>
+        $"The same hardware sustains {NumberFormat.Count(best.SustainedTps)} TPS with {Changes(scenario, best)}. But it did not recover "
+        + "from a restart at any load that was tried.";
 
     /// <summary>"balances in memory and one node in each container".</summary>
     public static string Changes(ScenarioView scenario, BestSettings best) =>
         LoadWords.List([.. Phrases(scenario.Capacity.Experiment, best.Experiment).DefaultIfEmpty("other settings")]);
 
-    /// <summary>What it costs in validators, and what keeping them costs; empty if their number stays.</summary>
-    public static string Validators(ScenarioView scenario, BestSettings best)
-    {
-        (int before, int after) = (Count(scenario.Capacity.Experiment, NodeRole.Validator), Count(best.Experiment, NodeRole.Validator));
-        int containers = Tolerance.OfQuorum(best.Experiment, LossUnit.Container);
-        string spare = containers == 0 ? "" : $", and {NumberFormat.WordInside(containers)} of their containers may fail";
-        string kept = best.WithAllValidatorsTps is > 0 and double tps
-            ? $" With all {before}, formulas give at most {LoadWords.About(tps)} TPS." : "";
-        return after >= before ? "" : $"Only {after} of {before} validators remain{spare}.{kept}";
-    }
+    /// <summary>What keeping all validators costs, in one sentence; empty if the best settings keep them.</summary>
+    public static string AllValidators(ScenarioView scenario) => scenario.Capacity.Tuned?.WithAllValidatorsTps is > 0 and double tps
+        ? $"With all {scenario.Capacity.Experiment.Deployment.Nodes(NodeRole.Validator).Count()} validators, the best settings give "
+            + $"{LoadWords.AtMost(tps)} TPS."
+        : "";
 
     /// <summary>Everything that the settings give up, as sentences.</summary>
     public static string GivesUp(BestSettings best) =>
         best.GivesUp.Count == 0 ? "Nothing." : string.Join(' ', best.GivesUp.Select(clause => $"{CapacityWords.Capital(clause)}."));
 
-    private static int Count(ExperimentDefinition experiment, NodeRole role) => experiment.Deployment.Nodes(role).Count();
-
     /// <summary>One phrase for each setting in which a design differs from another.</summary>
     public static IEnumerable<string> Phrases(ExperimentDefinition now, ExperimentDefinition best)
     {
         bool Differs<T>(Func<Container, T> figure) =>
-            !now.Deployment.Containers.Select(figure).SequenceEqual(best.Deployment.Containers.Select(figure));
+            !now.Deployment.Containers.Select(c => (c.Role, figure(c))).ToHashSet()
+                .SetEquals(best.Deployment.Containers.Select(c => (c.Role, figure(c))));
         if (now.Storage.IsOnDisk != best.Storage.IsOnDisk)
             yield return best.Storage.IsOnDisk ? "balances on disk" : "balances in memory";
         else if (now.Storage.CheckpointInterval != best.Storage.CheckpointInterval)

@@ -39,6 +39,11 @@ internal static class StepWords
         return $"With {Thing(first)}, the same hardware sustains the planned {NumberFormat.Count(subject.Need)} TPS{price}.{restart}";
     }
 
+    /// <summary>What the planned load takes beyond the recommended design; empty if that design runs it, or nothing was found.</summary>
+    public static string ForPlan(StudyView view) => view is not { Advice: { } advice, Subject.Need: var need } || advice.Tps >= need ? ""
+        : view.Study.Steps.FirstOrDefault(step => step.Design.RecommendedTps >= need) is { } enough
+            ? $"To run the planned {NumberFormat.Count(need)} TPS with a safe margin, also {Action(enough)}." : OtherHardware.Of(view);
+
     /// <summary>Whether the best settings or a step make the planned load of the subject safe.</summary>
     public static bool ReachTarget(StudyView view) => view.Subject is { } subject
         && (view.Study.Steps is [.., var last] ? last.Design : subject.Capacity.Tuned)?.RecommendedTps >= subject.Need;
@@ -54,7 +59,8 @@ internal static class StepWords
             + $"{NumberFormat.Number(same.Key.Cores)} {(same.Key.Cores == 1 ? "core" : "cores")} and "
             + NumberFormat.Bytes(same.Key.Memory.Bytes));
 
-    private static string Thing(StepToTarget step) => step.Kind switch
+    /// <summary>What a step brings, as a noun phrase.</summary>
+    public static string Thing(StepToTarget step) => step.Kind switch
     {
         StepKind.Division => "the cores divided differently",
         StepKind.Disks => "NVMe disks",

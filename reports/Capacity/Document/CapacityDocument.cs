@@ -156,6 +156,7 @@ public static partial class CapacityDocument
             ["fatalMs"] = Number(overload.Fatal?.Milliseconds) } : null,
         ["horizon"] = scenario.Horizon is { } horizon ? HorizonDocument.Of(horizon) : null,
         ["cheapestChange"] = scenario.CheapestChange,
+        ["recommendedTps"] = Number(study.AdvisedFor(scenario)?.RecommendedTps),
         ["bestSettings"] = scenario.Tuned is { } best ? Of(best, view, SettingsWords.FileOf(scenario.Name)) : null,
         ["writtenBytesPerDay"] = Of(DailyWrites.Of(view)),
         ["claimMode"] = List(scenario.ClaimMode, s => new JsonObject { ["step"] = s.Text, ["kneeTps"] = Number(s.Knee) }),
@@ -167,7 +168,7 @@ public static partial class CapacityDocument
     {
         ["sentence"] = verdict.Sentence,
         ["cause"] = screen.Cause,
-        ["remedy"] = screen.Remedy,
+        ["remedy"] = $"{screen.Remedy} {screen.Price}".TrimEnd(),
         ["caveat"] = screen.Caveat,
         ["measurement"] = verdict.Measurement,
         ["beneath"] = verdict.Beneath,

@@ -30,6 +30,7 @@ internal static class CapacityPage
         [
             Answer("Cause:", screen.Cause),
             Answer("Remedy:", screen.Remedy) with { Link = screen.RemedyFile is { } file ? (file, file) : null },
+            Answer("You give up:", screen.Price),
             Answer("Conditions:", screen.Conditions),
             .. ConfirmationWords.Of(view).Select(fact => Answer($"{char.ToUpperInvariant(fact.Name[0])}{fact.Name[1..]}:", fact.Text)),
             Answer("Service level:", view.Study.ServiceLevelReason.Length > 0 ? ServiceLevel.Explained(view.Study) : ""),
@@ -57,17 +58,24 @@ internal static class CapacityPage
         var screen = FirstScreen.Of(view);
         yield return new Box(
             Small(ThroughputBars.Of(view) with { Finding = "Throughput" }, "throughput", () => ThroughputBars.Draw(view)),
-            Small(LoadFinalityDrawing.Of(view) with { Finding = "Finality" }, "load-finality", () => LoadFinalityDrawing.Small(view)),
+            Small(LoadFinalityDrawing.OfAdvice(view) with { Finding = "Finality" }, "load-finality", () => LoadFinalityDrawing.Small(view)),
             Small(MemoryUse.Of(view) with { Finding = "Memory" }, "memory-use", () => MemoryUse.Draw(view)))
         { Css = "three" };
         yield return DecisionTables.Overview(view);
         foreach (StudyCase asked in view.Study.Cases.Where(row => row.IsAsked))
             yield return Answer("What if", CaseWords.Sentence(asked).Replace("`", "", StringComparison.Ordinal));
-        (string, string)? plan = view.Study.Search is null ? null : ("See the plan.", OtherHardware.PageName);
-        string aside = plan is not null && StepWords.ReachTarget(view) ? "The study also looked for a design on other machines." : "";
-        if ($"{screen.Hardware} {aside}".Trim() is { Length: > 0 } hardware)
-            yield return Answer("For the planned load:", hardware) with { Link = plan };
+        if (Risks.Of(view) is [_, ..] risks)
+            yield return Answer("What would lower the limit most:", $"{string.Join(". ", risks.Select(CapacityWords.Capital))}.");
         yield return Answer("How sure is this?", screen.Caveat);
+    }
+
+    private static IEnumerable<Block> Way(StudyView view, ReportTable? way)
+    {
+        if (way is { Rows.Count: > 0 })
+            yield return way;
+        string other = OtherHardware.Of(view) is { Length: > 0 } found ? found : "The study also looked for a design on other machines.";
+        if (view.Study.Search is not null)
+            yield return Answer("Other hardware:", other) with { Link = ("See the plan.", OtherHardware.PageName) };
     }
 
     private static Figure Small(Chart chart, string file, Func<SvgCanvas> draw) =>
@@ -76,8 +84,8 @@ internal static class CapacityPage
     private static IEnumerable<Block> Reasons(StudyView view)
     {
         ReportTable? way = view.Subject is { Need: > 0 } needy ? AdviceTables.Way(view, needy) : null;
-        if (way is { Rows.Count: > 0 })
-            yield return new Section(way);
+        if (Way(view, way).ToList() is [_, ..] steps)
+            yield return new Section(steps);
         List<ReportTable> pair = [];
         if (view.Featured is { } featured && Remedies.Of(featured).ToList() is [_, ..] changes)
             pair.Add(OrderTables.Of(changes));
@@ -95,7 +103,7 @@ internal static class CapacityPage
             yield return new Section(pair.Select(table => new Box(table))) { Css = "columns" };
         // With one scenario, the first step of its way says the same as the table of settings.
         ReportTable[] settings = view.Scenarios.Count == 1 && way is not null ? [] : [DecisionTables.Settings(view)];
-        ReportTable[] tables = [.. settings, AdviceTables.Judged(view), DecisionTables.Endurance(view)];
+        ReportTable[] tables = [.. settings, DecisionTables.Endurance(view)];
         foreach (ReportTable table in tables.Where(t => t.Rows.Count > 0))
             yield return new Section(table);
         if (CurveDrawing.Names(view) is [_, ..] curves)

@@ -26,7 +26,7 @@ internal static class CaseBars
         };
         StudyCase[] rows = [stated, .. cases];
         string when = rows.Any(row => (Aged(row.Written) ?? Aged(row.Best)) is not null) ? " at the horizon" : "";
-        return new Chart($"What each change would do to {subject.Label}", $"Highest sustained load in TPS{when}, on a logarithmic scale",
+        return new Chart($"What each change would do to {subject.Label}", $"Highest sustained load in TPS{when}",
             narrow => Draw(rows, subject.Need, narrow));
     }
 
@@ -40,7 +40,7 @@ internal static class CaseBars
     private static SvgCanvas Draw(StudyCase[] rows, double need, bool narrow)
     {
         bool hasBest = rows[0].BestTps is not null;
-        Legend legend = ThroughputBars.LegendOf(hasBest, need > 0, hasLive: false);
+        Legend legend = ThroughputBars.LegendOf(hasBest ? "best settings" : null, need > 0, hasLive: false);
         int barsHeight = (hasBest ? 2 : 1) * (ThroughputBars.BarHeight + 1), width = narrow ? 368 : 560;
         int top = legend.Height + 8, bottom = top + (rows.Length * (LabelHeight + barsHeight)) + 6;
         var canvas = new SvgCanvas(narrow ? "narrow" : "wide", width, bottom + 22, string.Join(' ', rows.Select(CaseWords.Brief)));

@@ -10,6 +10,8 @@ internal static class FoldedParts
 {
     public static IEnumerable<Block> Of(StudyView view)
     {
+        if (AdviceTables.Judged(view) is { Rows.Count: > 0 } judged)
+            yield return new Fold("The limits, memory and disks of the other designs", new Section(judged));
         if (view.Claims.Count > 0)
             yield return new Fold("What was claimed, and whether it holds", Claims(view));
         if (view.Subject is { Ceilings.Count: > 0 } subject)
@@ -38,6 +40,7 @@ internal static class FoldedParts
     private static IEnumerable<Block> FinalityAndMemory(StudyView view)
     {
         yield return new Section(CapacityTables.Scenarios(view));
+        yield return new Section(Figure.Of(LoadFinalityDrawing.Of(view)) with { Picture = "charts/load-finality-planned.png" });
         yield return new Section(Figure.Of(MemoryComparison.Of(view)) with { Picture = "charts/memory.png" });
     }
 

@@ -11,16 +11,22 @@ internal static class LoadFinalityDrawing
     private const double Left = 38;
 
     /// <summary>Returns the chart.</summary>
-    public static Chart Of(StudyView view) => new(CapacityFindings.LoadFinality(view),
-        "Against load, as written; a marker is the highest sustained load",
-        narrow => narrow ? Draw(view, "narrow", (368, 208, 4, 5)) : Draw(view, "wide", (648, 196, 6, 3)));
+    public static Chart Of(StudyView view) => Of(view, LoadCurve.Of(view), CapacityFindings.LoadFinality(view), "As planned");
+
+    /// <summary>Returns the chart of the first screen, which compares a scenario with its recommended design.</summary>
+    public static Chart OfAdvice(StudyView view) => view.Advice is { Judged: not null, Scenario.Label: var label }
+        ? Of(view, LoadCurve.OfAdvice(view), "Finality against load", label) : Of(view);
 
     /// <summary>The drawing for the first screen, which fits every page.</summary>
-    public static SvgCanvas Small(StudyView view) => Draw(view, "figures", (368, 124, 4, 5));
+    public static SvgCanvas Small(StudyView view) => Draw(view, LoadCurve.OfAdvice(view), "figures", (368, 124, 4, 5));
 
-    private static SvgCanvas Draw(StudyView view, string css, (int Width, int Height, int Steps, int Lanes) size)
+    private static Chart Of(StudyView view, IReadOnlyList<LoadCurve> curves, string finding, string subject) =>
+        new(finding, $"{subject}; a marker is the highest sustained load",
+            narrow => narrow ? Draw(view, curves, "narrow", (368, 208, 4, 5)) : Draw(view, curves, "wide", (648, 196, 6, 3)));
+
+    private static SvgCanvas Draw(
+        StudyView view, IReadOnlyList<LoadCurve> curves, string css, (int Width, int Height, int Steps, int Lanes) size)
     {
-        IReadOnlyList<LoadCurve> curves = LoadCurve.Of(view);
         if (curves.Count == 0)
             return Chart.Empty(css, size.Width, "No probe measured finality.");
         (int width, int height, int steps, int lanes) = size;
@@ -37,7 +43,7 @@ internal static class LoadFinalityDrawing
         frame.DrawAxes(titleDrop: 46);
         Planned(frame, view);
         foreach ((LoadCurve curve, (int lane, double middle)) in curves.Zip(labels))
-            canvas.Group(curve.Scenario.Series.Css, () => Series(frame, curve, lane, middle));
+            canvas.Group(curve.Css, () => Series(frame, curve, lane, middle));
         if (view.Level.LimitMs is { } limit)
         {
             canvas.Line("slo", Left, frame.Y(limit), right, frame.Y(limit));
@@ -71,7 +77,8 @@ internal static class LoadFinalityDrawing
     }
 
     private static string Name(LoadCurve curve) =>
-        curve.Scenario.Capacity.Knee is { } knee ? $"{curve.Scenario.Short} {LoadWords.About(knee.Mid)}" : curve.Scenario.Short;
+        curve is { Scenario.Capacity.Knee: { } knee, Name: var name } && name == curve.Scenario.Short
+            ? $"{name} {LoadWords.About(knee.Mid)}" : curve.Name;
 
     private static void Series(ChartFrame frame, LoadCurve curve, int lane, double middle)
     {

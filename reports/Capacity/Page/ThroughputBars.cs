@@ -1,3 +1,4 @@
+using Aurigraph.Reports.Capacity.Decision;
 using Aurigraph.Reports.Capacity.Wording;
 using Aurigraph.Reports.Charts;
 using Aurigraph.Reports.Page;
@@ -5,8 +6,8 @@ using Aurigraph.Units;
 
 namespace Aurigraph.Reports.Capacity.Page;
 
-/// <summary>Draws what each scenario sustains as written and with the best settings, against its planned load. The scale is logarithmic,
-/// because these can be a hundred times apart.</summary>
+/// <summary>Draws what each scenario sustains as planned, and its recommended load, against its planned load. The length of a bar is
+/// proportional to its figure, even if that leaves only a sliver.</summary>
 internal static class ThroughputBars
 {
     /// <summary>In pixels.</summary>
@@ -19,21 +20,23 @@ internal static class ThroughputBars
 
     /// <summary>Returns the chart.</summary>
     public static Chart Of(StudyView view) =>
-        new("Throughput as written and with the best settings", "Highest sustained load in TPS, on a logarithmic scale", _ => Draw(view));
+        new("Throughput against the planned load", "Transactions per second", _ => Draw(view));
 
     /// <summary>The drawing, which fits every page.</summary>
     public static SvgCanvas Draw(StudyView view)
     {
         IReadOnlyList<ScenarioView> rows = view.Charted;
-        bool hasBest = rows.Any(s => s.Capacity.Tuned is not null);
-        Legend legend = LegendOf(hasBest, rows.Any(s => s.Need > 0), rows.Any(s => LiveTps(s) > 0));
+        double? Advised(ScenarioView scenario) => Advice.For(view.Study, scenario)?.Tps;
+        Legend legend = LegendOf(rows.Any(s => Advised(s) is not null) ? "recommended" : null, rows.Any(s => s.Need > 0), rows.Any(s => LiveTps(s) > 0));
         int top = legend.Height + 8, rowHeight = (2 * BarHeight) + RowsApart, bottom = top + (rows.Count * rowHeight);
-        var canvas = new SvgCanvas("figures", Width, bottom + 22, "Throughput: " + string.Join("; ", rows.Select(Described)));
-        ChartFrame frame = new(canvas, AxisOf(rows.SelectMany(Loads))) { Left = Left, Top = top, Right = Right, Bottom = bottom };
+        string described = string.Join("; ", rows.Select(s => Described(s, Advised(s))));
+        var canvas = new SvgCanvas("figures", Width, bottom + 22, $"Throughput: {described}");
+        Axis axis = AxisOf(rows.SelectMany(s => new[] { StudyView.Sustained(s.Capacity), Advised(s) ?? 0, s.Need, LiveTps(s) }));
+        ChartFrame frame = new(canvas, axis) { Left = Left, Top = top, Right = Right, Bottom = bottom };
         legend.Draw(canvas, 0, 0);
         frame.DrawAxes();
         foreach ((int index, ScenarioView scenario) in rows.Index())
-            Row(frame, scenario, top + ((index + 0.5) * rowHeight));
+            Row(frame, scenario, Advised(scenario), top + ((index + 0.5) * rowHeight));
         return canvas;
     }
 
@@ -45,41 +48,37 @@ internal static class ThroughputBars
     /// <summary>Draws a triangle that points down at a place.</summary>
     private static void MarkLive(SvgCanvas canvas, double x, double y) => canvas.Polygon("f6", [(x, y), (x - 5, y - 8), (x + 5, y - 8)]);
 
-    private static string Described(ScenarioView scenario) =>
-        $"{scenario.Label} {LoadWords.About(StudyView.Sustained(scenario.Capacity))} TPS as written"
-        + (scenario.Capacity.Tuned is { } best ? $", {NumberFormat.Count(best.SustainedTps)} at best" : "");
+    private static string Described(ScenarioView scenario, double? advised) =>
+        $"{scenario.Label} {LoadWords.About(StudyView.Sustained(scenario.Capacity))} TPS as planned"
+        + (advised is { } tps ? $", {NumberFormat.Count(tps)} recommended" : "");
 
-    private static double[] Loads(ScenarioView scenario) =>
-        [StudyView.Sustained(scenario.Capacity), scenario.Capacity.Tuned?.SustainedTps ?? 0, scenario.Need, LiveTps(scenario)];
-
-    /// <summary>The legend of the marks that a chart has.</summary>
-    public static Legend LegendOf(bool hasBest, bool hasNeed, bool hasLive)
+    /// <summary>The legend of the marks that a chart has. Its second bars have a name, or there are none.</summary>
+    public static Legend LegendOf(string? second, bool hasNeed, bool hasLive)
     {
-        List<Legend.Entry> entries = [Legend.Swatch("f2", "as written")];
-        if (hasBest)
-            entries.Add(Legend.Swatch("best", "best settings"));
+        List<Legend.Entry> entries = [Legend.Swatch("f2", "limit as planned")];
         if (hasNeed)
-            entries.Add(new Legend.Entry("planned", 4, (canvas, x, y) => canvas.Line("limit over", x + 2, y - 5.5, x + 2, y + 5.5)));
+            entries.Add(new Legend.Entry("target", 4, (canvas, x, y) => canvas.Line("limit over", x + 2, y - 5.5, x + 2, y + 5.5)));
+        if (second is not null)
+            entries.Add(Legend.Swatch("best", second));
         if (hasLive)
             entries.Add(new Legend.Entry("real nodes", 10, (canvas, x, y) => MarkLive(canvas, x + 5, y + 4)));
         return new Legend(entries, Width);
     }
 
-    /// <summary>Begins a power of ten below the smallest load, so that every bar can be seen.</summary>
-    public static Axis AxisOf(IEnumerable<double> figures)
+    /// <summary>From zero to the highest of some loads.</summary>
+    public static Axis AxisOf(IEnumerable<double> figures) => Axis.UpTo(figures.Where(double.IsFinite).Append(1).Max(), steps: 4) with
     {
-        double[] loads = [.. figures.Where(tps => tps > 0 && double.IsFinite(tps)).DefaultIfEmpty(1_000)];
-        return Axis.InPowersOfTen(loads.Min() / 2, loads.Max()) with { Label = NumberFormat.Short };
-    }
+        Label = tick => tick > 0 ? NumberFormat.Short(tick) : "0",
+    };
 
-    private static void Row(ChartFrame frame, ScenarioView scenario, double middle)
+    private static void Row(ChartFrame frame, ScenarioView scenario, double? advised, double middle)
     {
         frame.Canvas.Text("", 0, middle + 4, scenario.RowName);
         double written = StudyView.Sustained(scenario.Capacity);
-        if (scenario.Capacity.Tuned is { } best)
+        if (advised is { } recommended)
         {
             Bar(frame, "f2", written, middle - BarHeight, scenario.Need);
-            Bar(frame, "best", best.SustainedTps, middle + 1, scenario.Need);
+            Bar(frame, "best", recommended, middle + 1, scenario.Need);
         }
         else
         {
@@ -87,7 +86,7 @@ internal static class ThroughputBars
         }
         if (LiveTps(scenario) is > 0 and double live)
         {
-            double barTop = middle - (scenario.Capacity.Tuned is null ? BarHeight / 2.0 : BarHeight);
+            double barTop = middle - (advised is null ? BarHeight / 2.0 : BarHeight);
             MarkLive(frame.Canvas, frame.X(live), barTop + 2);
         }
         if (scenario.Need <= 0)

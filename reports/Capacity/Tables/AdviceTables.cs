@@ -32,11 +32,11 @@ internal static class AdviceTables
             rows.Add(HardwareRow(design, qualifies: view.Study.Search?.Order?.Qualifies ?? true));
         return new("way", $"The way from {subject.Label} to {NumberFormat.Count(subject.Need)} TPS",
             "Each step builds on the one before, except for other hardware. The files are beside this report",
-            [new("Step", ColumnKind.Head), new("TPS", ColumnKind.Strong), new("Recovers at", ColumnKind.Number),
+            [new("Step", ColumnKind.Head), new("Highest TPS", ColumnKind.Strong), new("Recommended", ColumnKind.Number),
              new("Archive per day", ColumnKind.Number), new("Design"), new("What you give up"), new("File", ColumnKind.Code)],
             [.. rows.Select((row, index) => (string[])[$"{index + 1}. {row[0]}", .. row[1..]])])
         {
-            Note = "“Recovers at” is the load at which all nodes catch up after a restart of the leader. Each file has that load."
+            Note = "A recommended load has a margin of a fifth, and all nodes catch up after a restart. Each file has that load."
                 + (StepWords.ReachTarget(view) || view.Study.Steps.Any(step => step.Kind != StepKind.Division) || view.Study.Partial ? ""
                     : " Faster disks, faster network cards, twice the cores or twice the memory alone would gain little."),
         };
@@ -55,7 +55,7 @@ internal static class AdviceTables
 
     private static string[] Figures(ScenarioView subject, BestSettings design) =>
     [
-        NumberFormat.Count(design.SustainedTps), DecisionTables.Recovering(design.Judged),
+        NumberFormat.Count(design.SustainedTps), DecisionTables.Recommended(design),
         DecisionTables.Size(design.Judged is { } judged ? DailyWrites.Of(subject.Of(judged))?.Archive : null),
     ];
 

@@ -17,25 +17,27 @@ internal static class DecisionTables
     /// <summary>One row for each scenario.</summary>
     public static ReportTable Overview(StudyView view) => new("overview", "", "",
         [new("Scenario", ColumnKind.Head), new("Nodes", ColumnKind.Number), new("Cores", ColumnKind.Number),
-         new("Roll out?", ColumnKind.Verdict), new("Planned TPS", ColumnKind.Number), new("TPS as written", ColumnKind.Strong),
-         new("Model’s error", ColumnKind.Number), new("Finality p95", ColumnKind.Number), new("Archive per day", ColumnKind.Number),
-         new("TPS at best", ColumnKind.Strong)],
+         new("Roll out?", ColumnKind.Verdict), new("Planned TPS", ColumnKind.Number), new("Sustained as planned", ColumnKind.Strong),
+         new("Model’s error", ColumnKind.Number), new("Recommended TPS", ColumnKind.Strong), new("Finality p95", ColumnKind.Number)],
         [.. view.Scenarios.Select(s => new[]
         {
             s.Label, NumberFormat.Count(s.Nodes), NumberFormat.Number(s.Cores), CapacityTables.Go(s.Decision.Verdict), Planned(s),
-            Written(s), Error(s), NumberFormat.Milliseconds(s.Capacity.AtSeventyPercent?.Result.Finality.P95),
-            Size(DailyWrites.Of(s)?.Archive), Best(s),
+            Written(s), Error(s), Recommended(view, s),
+            NumberFormat.Milliseconds((Advice.For(view.Study, s)?.Judged ?? s).Capacity.AtSeventyPercent?.Result.Finality.P95),
         })])
     {
-        Note = "TPS are transactions per second. Only the last column is for the best settings. Nine in ten measurements should lie "
-            + "within the model’s error. Finality p95 is the 95th percentile, at 70 % of the TPS as written.",
+        Note = "TPS are transactions per second. Nine in ten measurements should lie within the model’s error. Finality is for the "
+            + "recommended design if there is one, at 70 % of its limit."
+            + (view is { Scenarios.Count: > 1, Advice: { Step: not null } advice }
+                ? $" Only for {advice.Scenario.Label} did the search go beyond settings." : ""),
     };
 
     /// <summary>The columns of <see cref="Overview"/> that fit a terminal of 80 characters.</summary>
     public static ReportTable Brief(StudyView view) => ReportTable.Of(
-        [new("scenario"), new("roll out?"), new("planned", ColumnKind.Number), new("as written", ColumnKind.Number),
-         new("model's error", ColumnKind.Number), new("at best", ColumnKind.Number)],
-        view.Scenarios.Select(s => new[] { s.Label, CapacityTables.Go(s.Decision.Verdict), Planned(s), Written(s), Error(s), Best(s) }));
+        [new("scenario"), new("roll out?"), new("planned", ColumnKind.Number), new("sustained", ColumnKind.Number),
+         new("model's error", ColumnKind.Number), new("recommended", ColumnKind.Number)],
+        view.Scenarios.Select(s =>
+            new[] { s.Label, CapacityTables.Go(s.Decision.Verdict), Planned(s), Written(s), Error(s), Recommended(view, s) }));
 
     /// <summary>The differences between two scenarios that have the largest effects.</summary>
     public static ReportTable Contrast(ScenarioContrast contrast)
@@ -67,7 +69,7 @@ internal static class DecisionTables
         ];
         return new("cases", $"{subject.Label} if your workload or hardware is different",
             "Sustained TPS. A figure with “at most” is only calculated. A simulation often finds less, and seldom a little more",
-            [new("Case", ColumnKind.Head), new("As written", ColumnKind.Strong), new("With the best settings", ColumnKind.Strong)],
+            [new("Case", ColumnKind.Head), new("As planned", ColumnKind.Strong), new("With the best settings", ColumnKind.Strong)],
             [
                 [
                     "No change", CaseWords.WithAge(Written(subject), subject.Capacity),
@@ -82,15 +84,15 @@ internal static class DecisionTables
 
     /// <summary>The best settings of each scenario that has some.</summary>
     public static ReportTable Settings(StudyView view) => new("settings", "The best that the same hardware can do",
-        "Each load was confirmed with a second seed. The files are beside this report, and have the load that recovers from a restart",
-        [new("Scenario", ColumnKind.Head), new("TPS", ColumnKind.Strong), new("Model’s error", ColumnKind.Number),
-         new("Recovers at", ColumnKind.Number), new("Finality p95", ColumnKind.Number), new("Settings"), new("What you give up"),
+        "Each load was confirmed with a second seed. The files are beside this report, and have the recommended load",
+        [new("Scenario", ColumnKind.Head), new("Highest TPS", ColumnKind.Strong), new("Model’s error", ColumnKind.Number),
+         new("Recommended", ColumnKind.Number), new("Finality p95", ColumnKind.Number), new("Settings"), new("What you give up"),
          new("File", ColumnKind.Code)],
         [.. view.Scenarios.Where(s => s.Capacity.Tuned is not null).Select(s => SettingsRow(s, s.Capacity.Tuned!))]);
 
     /// <summary>What each scenario writes, and how it copes with faults.</summary>
     public static ReportTable Endurance(StudyView view) => new("endurance", "Disks and failures",
-        "As written, at the planned load or else at the highest sustained one. Writes are calculated for one node and one day",
+        "As planned, at the planned load or else at the highest sustained one. Writes are calculated for one node and one day",
         [new("Scenario", ColumnKind.Head), new("A validator writes", ColumnKind.Number), new("A business node writes", ColumnKind.Number),
          new("An archive grows by", ColumnKind.Number), new("Room on disk"), new("Pause if a container dies", ColumnKind.Number),
          new("Recovers from a restart at", ColumnKind.Number),
@@ -107,7 +109,7 @@ internal static class DecisionTables
 
     private static string[] SettingsRow(ScenarioView scenario, BestSettings best) =>
     [
-        scenario.Label, Best(scenario), scenario.AtBest is { } judged ? Error(judged) : NumberFormat.Nothing, Recovering(best.Judged),
+        scenario.Label, Best(scenario), scenario.AtBest is { } judged ? Error(judged) : NumberFormat.Nothing, Recommended(best),
         NumberFormat.Milliseconds(best.Finality.P95), $"{CapacityWords.Capital(SettingsWords.Changes(scenario, best))}.",
         SettingsWords.GivesUp(best), best.ScenarioText is null ? "" : SettingsWords.FileOf(scenario.Capacity.Name),
     ];
@@ -130,6 +132,9 @@ internal static class DecisionTables
         > 0 and double tps => NumberFormat.Count(tps),
         _ => "no load",
     };
+
+    /// <summary>The load of a design that has a margin and recovers from a restart.</summary>
+    public static string Recommended(BestSettings design) => design.RecommendedTps > 0 ? NumberFormat.Count(design.RecommendedTps) : "none";
 
     /// <summary>When a disk of a design is full.</summary>
     public static string Room(ScenarioCapacity scenario)
@@ -164,6 +169,9 @@ internal static class DecisionTables
     /// <summary>The range of the model's error around a knee.</summary>
     public static string Error(ScenarioView scenario) =>
         scenario.Error is { } range ? LoadWords.Range(range.Low, range.High) : NumberFormat.Nothing;
+
+    private static string Recommended(StudyView view, ScenarioView scenario) =>
+        Advice.For(view.Study, scenario) is { } advice ? NumberFormat.Count(advice.Tps) : NumberFormat.Nothing;
 
     private static string Best(ScenarioView scenario) =>
         scenario.Capacity.Tuned is { } best ? NumberFormat.Count(best.SustainedTps) : NumberFormat.Nothing;

@@ -70,6 +70,9 @@ internal static class CapacityFindings
             : $"{tightest.Label} has {(tightest.Headroom < 0 ? "nothing" : NumberFormat.Percent(tightest.Headroom!.Value))} to spare";
         return misfits.Count switch
         {
+            0 when view is { Documented: { } documented, Subject: { } subject } && MemoryBars.BeforeLoad(subject, documented) is
+            { IsOver: true } written => $"The caches were cut to fit; as written, {subject.Label} needs "
+                + NumberFormat.BytesOf(written.Total, written.Limit),
             0 => tightest is null ? "No memory was measured" : $"Everything fits; {least}",
             1 => $"{misfits[0].Label} does not fit{(tightest is null ? "" : "; " + least)}",
             var n => $"{NumberFormat.Word(n)} scenarios do not fit{(tightest is null ? "" : "; " + least)}",

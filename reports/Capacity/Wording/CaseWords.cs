@@ -10,7 +10,7 @@ internal static class CaseWords
     /// <summary>The name of a row. A question keeps its spelling, so that it can be copied.</summary>
     public static string Label(StudyCase row) => row.IsAsked ? PrintableText.Of(row.Change) : CapacityWords.Capital(row.Change);
 
-    /// <summary>The load as written.</summary>
+    /// <summary>The load as planned.</summary>
     public static string Written(StudyCase row, string unit = "") => WithAge(Load(row, row.Tps, unit), row.Written, unit);
 
     /// <summary>The load with the best settings. One that was confirmed is already rounded down.</summary>
@@ -43,7 +43,7 @@ internal static class CaseWords
         static string Comma(ScenarioCapacity? design) => design is null || AgedLimit.Of(design) is null ? "" : ",";
         List<string> parts = [];
         if (row.Tps is not null)
-            parts.Add($"{Written(row, " TPS")}{Comma(row.Written)} as written{figures(row.Written)}");
+            parts.Add($"{Written(row, " TPS")}{Comma(row.Written)} as planned{figures(row.Written)}");
         if (row.BestTps is not null)
             parts.Add($"{Best(row, " TPS")}{Comma(row.Best)} with the best settings{figures(row.Best)}");
         if (row.Remark.Length > 0)
@@ -62,7 +62,8 @@ internal static class CaseWords
             + $"memory {NumberFormat.BytesOf(fullest.Peak, fullest.Limit)}, {limited})";
     }
 
-    private static string Load(StudyCase row, double? tps, string unit) => tps switch
+    /// <summary>A load of a row, with "at most" if it is only calculated.</summary>
+    public static string Load(StudyCase row, double? tps, string unit) => tps switch
     {
         null => NumberFormat.Nothing,
         > 0 => (row.IsSimulated ? LoadWords.About(tps.Value) : LoadWords.AtMost(tps.Value)) + unit,

@@ -21,8 +21,9 @@ public sealed record BestSettings(IReadOnlyList<PlanChange> Changes, double Ceil
     /// <summary>What the <see cref="Search.DesignJudge"/> found for them; null if they were not judged.</summary>
     public ScenarioCapacity? Judged { get; init; }
 
-    /// <summary>The load that can be recommended because it recovers from a restart, transactions per second; 0 if none does.</summary>
-    public double RecommendedTps => Judged?.RecoveringTps ?? SustainedTps;
+    /// <summary>The load that can be recommended, transactions per second. It recovers from a restart, and leaves the margin of an order
+    /// below the knee and every ceiling. It is 0 if no load recovers.</summary>
+    public double RecommendedTps => Math.Min(Judged?.RecoveringTps ?? SustainedTps, WithMargin(Math.Min(SustainedTps, CeilingTps)));
 
     /// <summary>What the settings give up against the scenario, one clause each.</summary>
     public IReadOnlyList<string> GivesUp { get; init; } = [];
@@ -36,6 +37,9 @@ public sealed record BestSettings(IReadOnlyList<PlanChange> Changes, double Ceil
 
     /// <summary>The text of a scenario with these settings; null if none was written.</summary>
     public string? ScenarioText { get; init; }
+
+    /// <summary>The round load that uses as much of a positive limit as an order may.</summary>
+    internal static double WithMargin(double limitTps) => Search.SteadyLoad.RoundedDown(PlanRules.Default.UtilisationMax * limitTps);
 
     /// <summary>These settings, with what they give up against a scenario.</summary>
     public BestSettings ComparedWith(ExperimentDefinition scenario) =>

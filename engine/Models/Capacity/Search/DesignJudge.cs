@@ -1,6 +1,7 @@
 using System.Globalization;
 using Aurigraph.Capacity.Ceilings;
 using Aurigraph.Capacity.Horizons;
+using Aurigraph.Capacity.Planning;
 using Aurigraph.Capacity.SteadyStates;
 using Aurigraph.Capacity.Study;
 using Aurigraph.Experiment;
@@ -23,9 +24,6 @@ public sealed class DesignJudge(IProbeRunner runner, CapacitySettings settings, 
 
     /// <summary>A guess: a resource limits a knee that uses at least this share of it.</summary>
     private const double LimitingShareMin = 0.75;
-
-    /// <summary>Knees differ by a few percent between seeds, so a load right at one would fail with every other seed.</summary>
-    private const double AdvisedShareMax = 0.95;
 
     private readonly Lazy<IReadOnlyList<Ceiling>> _ceilings = new(() => CeilingLadder.Of(design));
     private Task<Probe>? _idle;
@@ -148,7 +146,8 @@ public sealed class DesignJudge(IProbeRunner runner, CapacitySettings settings, 
         Task<(LoadPoint Point, double? GapMs)> seventy = points.AtSeventyPercentAsync(cancellation);
         Task<LoadPoint> atKnee = points.AtKneeAsync(cancellation);
         Task<RetryOverload?> overload = RetryStorm.AtPlannedRateAsync(loads, design, cancellation);
-        await Task.WhenAll(recovering, seventy, atKnee, overload).ConfigureAwait(false);
+        Task light = IsAdvised ? points.LightAsync(cancellation) : Task.CompletedTask;
+        await Task.WhenAll(recovering, seventy, atKnee, overload, light).ConfigureAwait(false);
         (LoadPoint usual, double? gapMs) = await seventy.ConfigureAwait(false);
         return Without(CapacityOutcome.Sustained, RangeOf(first)) with
         {
@@ -169,7 +168,7 @@ public sealed class DesignJudge(IProbeRunner runner, CapacitySettings settings, 
             return null;
         double planned = design.Workload.PeakRate;
         return await new RestartTrial(loads, settings.Conditions, design, knee, atKnee)
-            .LoadAsync(planned > 0 && planned <= knee ? planned : SteadyLoad.RoundedDown(AdvisedShareMax * knee), cancellation)
+            .LoadAsync(planned > 0 && planned <= knee ? planned : BestSettings.WithMargin(knee), cancellation)
             .ConfigureAwait(false);
     }
 

@@ -42,12 +42,16 @@ internal sealed class LoadPoints(
         (await PointAsync(_knee, settings.IsThorough ? null : _sustained, cancellation).ConfigureAwait(false)).Point;
 
     /// <summary>Adds probes below the knee to the log, for the curve of finality against load.</summary>
-    public Task CurveAsync(CancellationToken cancellation) => Task.WhenAll(CurveShares.Select(async share =>
+    public Task CurveAsync(CancellationToken cancellation) => Task.WhenAll(CurveShares.Select(share => AddAsync(share, cancellation)));
+
+    /// <summary>Adds only the lowest of those probes.</summary>
+    public Task LightAsync(CancellationToken cancellation) => AddAsync(CurveShares[0], cancellation);
+
+    private async Task AddAsync(double share, CancellationToken cancellation)
     {
-        double rate = SteadyLoad.Rounded(_knee * share);
         var probe = new LoadProbe(runner, settings.Conditions) { Care = first.CareNearby };
-        log.Add(scenario, await probe.AskAsync(scenario, rate, _seed, cancellation).ConfigureAwait(false));
-    }));
+        log.Add(scenario, await probe.AskAsync(scenario, SteadyLoad.Rounded(_knee * share), _seed, cancellation).ConfigureAwait(false));
+    }
 
     /// <summary>Extends a short run to the scenario's duration. Without one, or if memory would be short by then, it simulates all of
     /// that time.</summary>

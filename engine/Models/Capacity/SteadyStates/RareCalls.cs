@@ -13,7 +13,7 @@ namespace Aurigraph.Capacity.SteadyStates;
 /// a Poisson distribution, which says how far a share of bad answers can be trusted.</summary>
 /// <param name="Kind">The name of the longest kind.</param>
 /// <param name="PerSecond">The mean rate of the calls; above 0.</param>
-/// <param name="ClusterSeconds">A cluster has the answers of this many seconds of the load; above 0.</param>
+/// <param name="ClusterSeconds">A cluster has the answers of this many seconds of the mean load; above 0.</param>
 /// <param name="ShareMin">The smallest share of bad answers that a limit allows, 0 to 1; 1 if there is no limit.</param>
 public sealed record RareCalls(string Kind, double PerSecond, double ClusterSeconds, double ShareMin)
 {
@@ -55,11 +55,11 @@ public sealed record RareCalls(string Kind, double PerSecond, double ClusterSeco
         if (kinds.MaxBy(kind => kind.CpuNs) is not { } longest)
             return null;
         // A guess: a call makes the arrivals of half its time late. Calls that queue form longer clusters, as in an M/G/1 queue, and a
-        // busy resource needs longer to work off their backlog.
-        double peak = LongCalls.Of(design, target.Tps).Tps;
+        // busy resource needs longer to work off their backlog. In a burst, more transactions arrive in that time.
+        double peak = LongCalls.Of(design, target.Tps).Tps * TracePeak.Factor(design.Workload);
         double betweenCalls = 1 - Math.Min(BusyMax, peak * kinds.Sum(kind => kind.Share * kind.CpuNs / 1e9));
-        double spare = 1 - Math.Min(BusyMax, peak * TracePeak.Factor(design.Workload) / LowestCeiling.Of(design).Tps);
-        double cluster = longest.CpuNs / 1e9 / 2 / (betweenCalls * betweenCalls * spare);
+        double spare = 1 - Math.Min(BusyMax, peak / LowestCeiling.Of(design).Tps);
+        double cluster = longest.CpuNs / 1e9 / 2 * (peak / target.Tps) / (betweenCalls * betweenCalls * spare);
         double ofQueries = design.Workload.QueriesPerTransaction > 0 ? LoadShares.RefusedMax : 1;
         double strictest = target.FinalityLimits.Select(limit => 1 - limit.Share).Append(ofQueries).Min();
         return new RareCalls(longest.Name, target.Tps * kinds.Sum(kind => kind.Share), cluster, strictest);

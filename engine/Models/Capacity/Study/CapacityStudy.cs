@@ -76,6 +76,10 @@ public sealed record CapacityStudy
     /// <summary>What the subject would sustain if its user chose otherwise.</summary>
     public IReadOnlyList<StudyCase> Cases { get; init; } = [];
 
+    /// <summary>The usual cases again, calculated with the design that is <see cref="AdvisedFor">advised</see> for the subject in place of
+    /// its best settings; empty if none is advised.</summary>
+    public IReadOnlyList<StudyCase> AdvisedCases { get; init; } = [];
+
     /// <summary>Why a scenario sustains another load than the first; null if the study has one scenario, or found no reason.</summary>
     public ScenarioContrast? Contrast { get; init; }
 
@@ -93,6 +97,17 @@ public sealed record CapacityStudy
 
     /// <summary>Whether the study was stopped before it was complete.</summary>
     public required bool Partial { get; init; }
+
+    /// <summary>The one design to advise for a scenario: the one with the highest recommended load on its own hardware, or else one with
+    /// a purchase. Null if no design was found that recovers from a restart.</summary>
+    public BestSettings? AdvisedFor(ScenarioCapacity scenario)
+    {
+        ArgumentNullException.ThrowIfNull(scenario);
+        StepToTarget[] steps = ReferenceEquals(scenario, Subject) ? [.. Steps.Where(step => step.Design.RecommendedTps > 0)] : [];
+        IEnumerable<BestSettings?> own = steps.Where(step => step.Kind == StepKind.Division).Select(step => step.Design);
+        return own.Prepend(scenario.Tuned).Where(design => design?.RecommendedTps > 0).MaxBy(design => design!.RecommendedTps)
+            ?? steps.FirstOrDefault()?.Design;
+    }
 }
 
 /// <summary>What a study cost.</summary>

@@ -30,11 +30,12 @@ public sealed record StudyCase(string Change, double? Tps, double? BestTps)
     /// <summary>The same with the best settings.</summary>
     public ScenarioCapacity? Best { get; init; }
 
-    /// <summary>The signature scheme of a case that has another one, which the scenario itself lists as possible; otherwise null.</summary>
-    public SignatureScheme? ListedScheme { get; init; }
+    /// <summary>The scenario of the case, if it has the settings of the documents from which a scenario of the catalog was taken;
+    /// otherwise null.</summary>
+    public ExperimentDefinition? AsDocumented { get; init; }
 
-    /// <summary>Whether the case has the settings of the documents from which a scenario of the catalog was taken.</summary>
-    public bool IsAsDocumented { get; init; }
+    /// <summary>The state store of the case; null if it has no valid scenario.</summary>
+    public StateEngine? Engine { get; init; }
 
     /// <summary>The scenarios of a simulated case.</summary>
     public IReadOnlyList<CaseFile> Files { get; init; } = [];

@@ -112,8 +112,8 @@ internal sealed class BetterDesigns(LoadedScenario scenario, CapacitySettings se
     {
         double planned = scenario.Experiment.Workload.PeakRate;
         double sustained = planned > 0 ? Math.Min(planned, best.SustainedTps) : best.SustainedTps;
-        PlanTarget target = best.Judged is { RecoveringTps: > 0 and double recovering, CaughtUp: { } caughtUp }
-            ? new(recovering, [.. settings.Conditions, caughtUp]) : new(sustained, settings.Conditions);
+        PlanTarget target = best is { RecommendedTps: > 0, Judged: { RecoveringTps: not null, CaughtUp: { } caughtUp } }
+            ? new(best.RecommendedTps, [.. settings.Conditions, caughtUp]) : new(sustained, settings.Conditions);
         ScenarioReading written = DesignFile.Read(scenario, best, target, CapacityReport.SuffixOf(step));
         ExperimentDefinition design = written.Experiment ?? throw new CapacityException(scenario.Experiment.Name,
             $"a better design is no valid scenario: {written.Errors[0].Path}: {written.Errors[0].Message}. Keep that key with --fix");

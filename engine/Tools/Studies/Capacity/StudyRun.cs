@@ -159,12 +159,17 @@ public sealed class StudyRun
         Task<StudyCase[]> cases = new CaseStudy(_scenarios[place], subject, order.Settings, ProbesFor(ProbePurpose.Cases))
             .FindAsync(order.Questions, row => _tally.Announce("case", CapacityReport.EarlyCase(row)), cancellation);
         await Task.WhenAll(steps, contrast, cases).ConfigureAwait(false);
-        return study with
+        study = study with
         {
             Steps = await steps.ConfigureAwait(false),
             Contrast = await contrast.ConfigureAwait(false),
             Cases = await cases.ConfigureAwait(false),
         };
+        if (study.AdvisedFor(subject) is not { } advised)
+            return study;
+        CapacitySettings calculating = order.Settings with { IsThorough = false };
+        var ofAdvised = new CaseStudy(_scenarios[place], subject with { Tuned = advised }, calculating, _probes);
+        return study with { AdvisedCases = await ofAdvised.FindAsync([], announce: _ => { }, cancellation).ConfigureAwait(false) };
     }
 
     private static IEnumerable<ulong> SeedsOf(CapacitySettings settings, List<ScenarioCapacity> done, ExperimentDefinition first) =>

@@ -27,6 +27,6 @@ internal static class OtherChoices
     }
 
     /// <summary>The last other value that a scenario lists for a key; null if it lists none.</summary>
-    public static string? Listed(LoadedScenario scenario, string key) => scenario.Reading.Draws!.Inputs.Where(input => input.Path == key)
+    private static string? Listed(LoadedScenario scenario, string key) => scenario.Reading.Draws!.Inputs.Where(input => input.Path == key)
         .SelectMany(input => input.Among.Append(input.High).Except([input.Nominal])).OfType<string>().LastOrDefault();
 }

@@ -15,10 +15,7 @@ namespace Aurigraph.Studies.Capacity.Questions;
 /// <param name="Problem">Why the first, or else the second, is not valid; otherwise empty.</param>
 internal sealed record CaseVariant(string Change, LoadedScenario? Written, LoadedScenario? Best, string Problem)
 {
-    /// <inheritdoc cref="StudyCase.ListedScheme"/>
-    private SignatureScheme? ListedScheme { get; init; }
-
-    /// <inheritdoc cref="StudyCase.IsAsDocumented"/>
+    /// <summary>Whether it has the settings of the owners' documents.</summary>
     private bool IsAsDocumented { get; init; }
 
     /// <summary>The row of a question. The question applies last, so that the best settings cannot undo it.</summary>
@@ -26,12 +23,7 @@ internal sealed record CaseVariant(string Change, LoadedScenario? Written, Loade
     {
         string ofBest = "";
         LoadedScenario? written = question.Of(scenario, out string ofWritten), best = tuned is null ? null : question.Of(tuned, out ofBest);
-        string? listed = OtherChoices.Listed(scenario, "crypto.scheme");
-        bool hasListed = listed is not null && question.Text.Split('=') is ["crypto.scheme" or "signatures", var name] && name == listed;
-        return new CaseVariant(change, written, best, ofWritten.Length > 0 ? ofWritten : CaseStudy.AtBest(ofBest))
-        {
-            ListedScheme = hasListed ? written?.Experiment.Crypto.Scheme : null,
-        };
+        return new CaseVariant(change, written, best, ofWritten.Length > 0 ? ofWritten : CaseStudy.AtBest(ofBest));
     }
 
     /// <summary>The rows that every study has, as far as they are valid for its scenario and the user has not asked for them.</summary>
@@ -42,12 +34,16 @@ internal sealed record CaseVariant(string Change, LoadedScenario? Written, Loade
             .Where(variant => variant.Written is not null).Concat(OnOneServer(scenario, best)).Concat(AsDocumented(scenario));
 
     /// <summary>A row of this case, with the marks by which the first screen finds it.</summary>
-    public StudyCase Marked(StudyCase row) => row with { ListedScheme = ListedScheme, IsAsDocumented = IsAsDocumented };
+    public StudyCase Marked(StudyCase row) => row with
+    {
+        AsDocumented = IsAsDocumented ? Written?.Experiment : null,
+        Engine = Written?.Experiment.Storage.Engine,
+    };
 
     private static IEnumerable<(string Change, string Setting)> UsualQuestions(ExperimentDefinition scenario)
     {
         yield return ("a contract of 20 us in each transaction", "contract=20us");
-        yield return ("that contract on 8 threads", "contract=20us,node.applyParallelism=8");
+        yield return ("a contract of 20 us on 8 threads", "contract=20us,node.applyParallelism=8");
         yield return ("2 queries for each transaction", "queries=2");
         if (scenario.Workload.Protocol is ClientProtocol.Http or ClientProtocol.Grpc)
             yield return ("clients that send batches over gRPC", "clients=grpc-batch");
