@@ -2,6 +2,7 @@ using System.Text;
 using System.Text.RegularExpressions;
 using Aurigraph.Experiment;
 using Aurigraph.Measurement;
+using Aurigraph.Reports.Maps;
 using Aurigraph.Reports.Page;
 using Aurigraph.Reports.Text;
 using Aurigraph.Reports.TimeCharts;
@@ -14,7 +15,7 @@ namespace Aurigraph.Reports.Charts;
 internal static partial class ChartFiles
 {
     /// <summary>Names of the charts, without extension.</summary>
-    public static readonly string[] Names = ["throughput", "resources", "finality", "memory", "utilisation", "leaders"];
+    public static readonly string[] Names = ["throughput", "resources", "finality", "memory", "utilisation", "leaders", "map"];
 
     // The chart library counts clip paths per process and is not thread-safe.
     private static readonly Lock Rendering = new();
@@ -101,6 +102,7 @@ internal static partial class ChartFiles
             Stack(TimeChartFile.Draw(ResourcePanels.Of(result, experiment), FirstFull.Sentence(result, experiment).TrimEnd('.')), 210),
         "finality" => ChartPainter.Of(FinalityCurveDrawing.Of(result, experiment)),
         "memory" => ChartPainter.Of(MemoryDrawing.Of(result)),
+        "map" => ChartPainter.Of(DeploymentMap.OfRun(result, experiment)),
         "utilisation" =>
             Stack([UtilisationChart.Draw(result)], 150 + 34 * Math.Clamp(result.Containers.Count, 2, UtilisationChart.ContainersMax)),
         "leaders" => Stack([LeaderChart.Draw(result, experiment)],

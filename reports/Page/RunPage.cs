@@ -1,6 +1,7 @@
 using Aurigraph.Experiment;
 using Aurigraph.Measurement;
 using Aurigraph.Reports.Accuracy;
+using Aurigraph.Reports.Maps;
 using Aurigraph.Reports.Model;
 using Aurigraph.Reports.Profiles;
 using Aurigraph.Reports.Text;
@@ -57,8 +58,8 @@ internal sealed class RunPage(RunResult result, ExperimentDefinition experiment,
             yield return Prose.Beneath($"This design is {untested}.");
         yield return KeyFigures.Others(result, experiment);
         yield return Prose.Beneath(verdict.Beneath);
-        if (new[] { UseDrawing.Of(result), WaitsDrawing.Of(result.Profile.Transactions) }.OfType<Block>().ToArray() is [_, ..] causes)
-            yield return Columns(causes);
+        Block[] causes = [.. new[] { UseDrawing.Of(result), WaitsDrawing.Of(result.Profile.Transactions) }.OfType<Block>()];
+        yield return Columns(Figure.Of(DeploymentMap.OfRun(result, experiment)), Stack(causes));
         if (result.Kinds.Count > 0)
             yield return Columns(new Box(KindWords.Table(result.Kinds)), KindsDrawing.Of(result.Kinds));
         if (result.Outcomes.Count > 0)

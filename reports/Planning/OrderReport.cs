@@ -1,5 +1,8 @@
 using Aurigraph.Capacity.Orders;
 using Aurigraph.Capacity.Planning;
+using Aurigraph.Measurement;
+using Aurigraph.Reports.Charts;
+using Aurigraph.Reports.Maps;
 using Aurigraph.Reports.Model;
 using Aurigraph.Reports.Tables;
 using Aurigraph.Units;
@@ -60,12 +63,34 @@ internal static class OrderReport
             new("Memory", OrderWords.Memory(design)), new("Clients", OrderWords.Clients(design)),
             new("Snapshot", SnapshotWords.Time(design)),
         ]);
-        yield return Columns(new Box(table), Figure.Of(PlacementDrawing.Of(bill)));
-        yield return Columns(new Box(OrderTables.Predictions(order), new Facts(use)),
-            new Box(new Heading("What could go wrong"), new Bullets(risks.Take(RisksShown))));
+        Box[] besideMap =
+        [
+            new(table), new(OrderTables.Predictions(order), new Facts(use)),
+            new(new Heading("What could go wrong"), new Bullets(risks.Take(RisksShown))),
+        ];
+        yield return Columns(new Box(besideMap) { Css = "stack" }, Figure.Of(Map(design)));
         yield return Columns([Figure.Of(PriceDrawing.Of(order)), .. Tables(answer, order).Select(more => new Box(more))]);
         yield return new Section(new Fold("Further risks, and what the design assumes",
             new Bullets(risks.Skip(RisksShown)), new Facts(Conditions(order))));
+    }
+
+    private static Chart Map(Plan design)
+    {
+        IEnumerable<(BilledMachine, string?)> machines =
+            design.Bill.Lines.Where(line => line.Kind == BillKind.Machine).Select(line => (line.Machine, (string?)OrderTables.Named(line)));
+        Chart map = DeploymentMap.Of(design.Experiment, design.Trial is { } trial ? AtHorizon(trial) : null, "Where it runs", machines);
+        return !OrderWords.Machines(design.Bill).Any() ? map
+            : map with { Notes = [.. map.Notes, "The memory of a machine is shown without the part that its system needs."] };
+    }
+
+    /// <summary>The run with the memory that the rest of the page states.</summary>
+    private static RunResult AtHorizon(DesignTrial trial)
+    {
+        RunResult run = trial.Result;
+        ContainerFigures[] grown = [.. run.Containers.Select(c => c with { MemoryPeak = (long)OrderWords.MemoryUsed(trial, c) })];
+        static long Sum(IEnumerable<ContainerFigures> all, HostFigures host) => all.Where(c => c.Host == host.Id).Sum(c => c.MemoryPeak);
+        HostFigures Grown(HostFigures host) => host with { MemoryPeak = host.MemoryPeak + Sum(grown, host) - Sum(run.Containers, host) };
+        return run with { Containers = grown, Hosts = [.. run.Hosts.Select(Grown)] };
     }
 
     /// <summary>The tables beside the bill; none is empty.</summary>

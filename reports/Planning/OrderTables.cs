@@ -111,7 +111,8 @@ internal static class OrderTables
             [new("", ColumnKind.Head), new("Normally", ColumnKind.Number), new("After the loss", ColumnKind.Number), new("Limit")], rows);
     }
 
-    private static string Named(BillLine machine) => machine.Type is not { } type ? machine.Item
+    /// <summary>The type of the machine in a line of a bill, with its cores and memory.</summary>
+    public static string Named(BillLine machine) => machine.Type is not { } type ? machine.Item
         : $"{type.Name} ({type.Threads} vCPUs, {AsSold(type.MemoryBytes)})";
 
     private static string AsSold(double bytes) =>

@@ -20,7 +20,8 @@ public sealed class RunReportTests : IDisposable
         Assert.Equal(
             [
                 "charts/finality.png", "charts/finality.svg", "charts/leaders.png", "charts/leaders.svg",
-                "charts/memory.png", "charts/memory.svg", "charts/resources.png", "charts/resources.svg",
+                "charts/map.png", "charts/map.svg", "charts/memory.png", "charts/memory.svg",
+                "charts/resources.png", "charts/resources.svg",
                 "charts/throughput.png", "charts/throughput.svg", "charts/utilisation.png", "charts/utilisation.svg",
                 "elections.csv", "finality.csv", "nodes.csv", "report.html", "resources.csv",
                 "scenario.yaml", "summary.json", "timeline.csv",

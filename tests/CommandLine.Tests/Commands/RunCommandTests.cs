@@ -27,7 +27,7 @@ public sealed class RunCommandTests(RunCommandTests.OneRun one) : IClassFixture<
     {
         one.Outcome.Exits(0);
 
-        string[] charts = ["finality", "leaders", "memory", "resources", "throughput", "utilisation"];
+        string[] charts = ["finality", "leaders", "map", "memory", "resources", "throughput", "utilisation"];
         Assert.Equal(
             ((string[])
             [

@@ -107,7 +107,7 @@ public partial class RunPageTests
     public void Sections_are_in_the_order_verdict_main_figures_charts_tables_method()
     {
         string[] order = ["class=\"verdict\"", "<dt>Committed", "<dt>Finality p95", "<dt>Memory per node",
-            "id=\"transactions\"", "class=\"key\"", "id=\"resources\"", "Finality by percentile",
+            "id=\"transactions\"", "class=\"key\"", "class=\"wide map\"", "id=\"resources\"", "Finality by percentile",
             "Mean time of a transaction by phase", "One interval without a leader",
             "class=\"containers\"", "Fullest container of each role", "id=\"thresholds\"", "Scenario, as resolved", "Three warnings",
                 ">Environment<", "What this model leaves out"];
