@@ -1,5 +1,8 @@
+using Aurigraph.Capacity.Study;
 using Aurigraph.Reports.Capacity.Page;
+using Aurigraph.Reports.Capacity.Wording;
 using Aurigraph.Reports.Charts;
+using Aurigraph.Reports.Maps;
 
 namespace Aurigraph.Reports.Capacity;
 
@@ -13,6 +16,8 @@ internal static class CapacityCharts
         yield return ("memory-use", MemoryUse.Of(view));
         yield return ("load-finality", LoadFinalityDrawing.OfAdvice(view));
         yield return ("load-finality-planned", LoadFinalityDrawing.Of(view));
+        foreach ((string name, Chart map) in Maps(view))
+            yield return (name, map);
         yield return ("ladder", LadderDrawing.Of(view));
         if (view.Subject is { Capacity: { Inputs.Count: > 0, Knee: not null } } subject)
             yield return ("tornado", TornadoDrawing.Of(subject));
@@ -21,6 +26,19 @@ internal static class CapacityCharts
         yield return ("memory", MemoryComparison.Of(view));
         foreach ((int index, string curve) in CurveDrawing.Names(view).Index())
             yield return (FormattableString.Invariant($"curve-{index + 1}"), CurveDrawing.Of(view, curve));
+    }
+
+    /// <summary>The maps of the featured scenario at its highest load, and of its recommended design at 70 % of its own.</summary>
+    public static IEnumerable<(string Name, Chart Chart)> Maps(StudyView view)
+    {
+        static string At(LoadPoint? point) => point is null ? "" : $", at {LoadWords.About(point.Rate)} TPS";
+        if (view.Featured is not { Capacity: var planned, Label: var label })
+            yield break;
+        yield return ("map", DeploymentMap.Of(planned.Experiment, planned.AtKnee?.Result, $"{label} as planned{At(planned.AtKnee)}"));
+        if (view.Advice is not { Design: var design })
+            yield break;
+        LoadPoint? usual = design.Judged?.AtSeventyPercent;
+        yield return ("map-recommended", DeploymentMap.Of(design.Experiment, usual?.Result, $"{label} as recommended{At(usual)}"));
     }
 
     /// <summary>Renders all charts into a folder.</summary>

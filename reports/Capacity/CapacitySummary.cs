@@ -37,7 +37,7 @@ internal static class CapacitySummary
             .Select(s => new Fact("horizon", $"{s.Label} {s.Capacity.Horizon?.Sentence ?? "sustains no load"}")));
         if (view.Study.ServiceLevelReason.Length > 0)
             yield return Said(new Fact("service level", ServiceLevel.Explained(view.Study)));
-        yield return Said(new Fact("caveat", isBrief ? WorstRisk(view, screen) : screen.Caveat));
+        yield return Said(new Fact("caveat", isBrief ? BriefCaveat(view) : screen.Caveat));
         string steps = isBrief || view.Study.Steps.Count == 0 ? ""
             : $" See {LoadWords.List([.. view.Study.Steps.Select(step => Path.Combine(folder, StepWords.FileOf(step)))])}.";
         string hardware = isBrief && view.Advice is not null ? StepWords.ForPlan(view) : screen.Hardware + steps;
@@ -47,8 +47,13 @@ internal static class CapacitySummary
         yield return Said(new Fact("report", view.Options.PagePath));
     }
 
-    private static string WorstRisk(StudyView view, FirstScreen screen) => screen.Caveat.Length == 0 ? ""
-        : Risks.Of(view) is [var worst, ..] ? $"A prediction. Worst case, {worst}." : "A prediction; the report says what it assumes.";
+    private static string BriefCaveat(StudyView view)
+    {
+        if (view.Featured is not { } featured)
+            return "";
+        string risk = Risks.Of(view) is [var worst, ..] ? $"With {worst}." : "The report says what it assumes.";
+        return $"This is a prediction. {risk} {Certainty.Warnings(featured)}".TrimEnd();
+    }
 
     private static Facts Said(params IEnumerable<Fact> facts) => Facts.OfSummary(facts.Where(fact => fact.Text.Length > 0));
 

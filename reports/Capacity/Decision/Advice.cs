@@ -1,4 +1,5 @@
 using Aurigraph.Capacity.Planning;
+using Aurigraph.Capacity.Search;
 using Aurigraph.Capacity.Study;
 using Aurigraph.Experiment;
 using Aurigraph.Reports.Capacity.Wording;
@@ -19,8 +20,9 @@ internal sealed record Advice(ScenarioView Scenario, BestSettings Design, StepTo
     public string? File => Design.ScenarioText is null ? null
         : Step is { } step ? StepWords.FileOf(step) : SettingsWords.FileOf(Scenario.Capacity.Name);
 
-    /// <summary>The design as it was judged; null if it was not.</summary>
-    public ScenarioView? Judged => Design.Judged is { } judged ? Scenario.Of(judged) : null;
+    /// <summary>The design as it was judged, with the recommended load as its planned one; null if it was not judged.</summary>
+    public ScenarioView? Judged => Design.Judged is { Experiment: var design } judged
+        ? Scenario.Of(judged with { Experiment = new SteadyLoad(Tps, design.Warmup, design.Duration).On(design) }) : null;
 
     /// <summary>The second half of the headline.</summary>
     public string Headline

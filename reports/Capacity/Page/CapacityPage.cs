@@ -46,6 +46,10 @@ internal static class CapacityPage
         if (view.Scenarios.Count == 0)
             yield break;
         yield return new Section(Figures(view)) { Css = "first" };
+        yield return new Section(CapacityCharts.Maps(view).Select(map => Figure.Of(map.Chart) with { Picture = $"charts/{map.Name}.png" }))
+        {
+            Css = "columns",
+        };
         foreach (Block reason in Reasons(view))
             yield return reason;
         yield return new Section(FoldedParts.Of(view)) { Css = "folds" };

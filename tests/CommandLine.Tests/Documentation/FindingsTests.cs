@@ -8,9 +8,7 @@ namespace Aurigraph.CommandLine.Tests.Documentation;
 [Collection(nameof(ReferencePage))]
 public sealed class FindingsTests
 {
-    private const string Planned = "**For the planned load:** ";
-
-    private static readonly string[] ReadmeColumns = ["Scenario", "Nodes", "Cores", "Planned TPS", "TPS as written", "TPS at best"];
+    private static readonly string[] ReadmeColumns = ["Scenario", "Planned TPS", "Sustained as planned", "Recommended TPS"];
 
     [Fact]
     [Trait("Category", "slow")]
@@ -19,14 +17,17 @@ public sealed class FindingsTests
     {
         using var folder = new ScenarioFolder();
         string study = Environment.GetEnvironmentVariable("AURIGRAPH_FINDINGS") ?? folder["study"];
-        (await folder.RunAsync("capacity", "baseline", "option-a", "option-b", "option-c", "--no-history", "--out", study)).Exits(3);
+        var outcome = await folder.RunAsync("capacity", "baseline", "option-a", "option-b", "option-c", "--no-history", "--out", study);
+        outcome.Exits(3);
+        // The paths of the files depend on the folder.
+        string[] terminal = outcome.Output.Replace(study, "results/capacity", StringComparison.Ordinal).Split('\n');
+        Assert.InRange(terminal.Sum(line => Math.Ceiling(line.Length / 100.0)), 1, 12);
         string[] report = await File.ReadAllLinesAsync(Path.Combine(study, "report.md"));
-        string planned = Sentence(report, Planned).Split(" The study also looked")[0];
         string price = Heading(await File.ReadAllTextAsync(Path.Combine(study, "plan.html")));
 
         var readme = new ReferencePage("README.md");
         readme.HasPart("options", ReadmeOptions(Table(report, "# ")));
-        readme.HasPart("planned", [planned]);
+        readme.HasPart("planned", [Sentence(report, "**Remedy:** ").Split(" [")[0]]);
 
         var page = new ReferencePage("docs/options.md");
         page.HasPart("verdict", [$"**{Sentence(report, "# ")}**"]);
@@ -34,8 +35,8 @@ public sealed class FindingsTests
         page.HasPart("cause", [Sentence(report, "**Cause:** ")]);
         page.HasPart("contrast", Table(report, "## Why "));
         page.HasPart("settings", Columns(Table(report, "## The best "),
-            ["Scenario", "TPS", "Model’s error", "Recovers at", "Settings", "What you give up"]));
-        page.HasPart("way", Columns(Table(report, "## The way "), ["Step", "TPS", "Recovers at", "Design"]));
+            ["Scenario", "Highest TPS", "Model’s error", "Recommended", "Settings", "What you give up"]));
+        page.HasPart("way", Columns(Table(report, "## The way "), ["Step", "Highest TPS", "Recommended", "Design"]));
         page.HasPart("cases", Table(report, "## Option B if "));
         page.HasPart("price", [price]);
 

@@ -4,7 +4,10 @@ using Aurigraph.Experiment;
 using Aurigraph.Reports.Capacity;
 using Aurigraph.Reports.Capacity.Decision;
 using Aurigraph.Reports.Capacity.Judgement;
+using Aurigraph.Reports.Capacity.Page;
 using Aurigraph.Reports.Capacity.Tables;
+using Aurigraph.Reports.Charts;
+using Aurigraph.Scenarios;
 
 namespace Aurigraph.Reports.Tests.Capacity;
 
@@ -15,7 +18,7 @@ public sealed class AdviceTests
 
     [Theory]
     [InlineData(600_000, "option-b-one-host-best.yaml", "option-b-one-host-divided.yaml", "recommended.yaml")]
-    [InlineData(1_100_000, "option-b-one-host-best.yaml", "option-b-one-host-divided.yaml")]
+    [InlineData(1_300_000, "option-b-one-host-best.yaml", "option-b-one-host-divided.yaml")]
     public void The_way_has_a_file_for_each_step_and_ends_where_the_target_is_reached(double divided, params string[] files)
     {
         StudyView view = Advised(best: 350_000, divided);
@@ -27,9 +30,9 @@ public sealed class AdviceTests
     [Fact]
     public void Settings_that_reach_the_load_get_the_conditions_of_any_scenario()
     {
-        StudyView view = Advised(best: 1_100_000, divided: 1_200_000);
+        StudyView view = Advised(best: 1_300_000, divided: 1_400_000);
 
-        Assert.Contains("may be enough", Headline.Of(view), StringComparison.Ordinal);
+        Assert.EndsWith("its hardware can run the planned load.", Headline.Of(view), StringComparison.Ordinal);
         Assert.Contains("the disk of slim-container-1 is full", FirstScreen.Of(view).Conditions, StringComparison.Ordinal);
     }
 
@@ -59,17 +62,42 @@ public sealed class AdviceTests
     }
 
     [Fact]
-    public void The_first_screen_says_that_the_documents_do_not_fit_and_what_their_signatures_would_give()
+    public void The_first_screen_shows_the_documents_own_settings_and_store()
     {
-        CapacityStudy study = SampleDecisions.Tuned(Searched, 350_000) with
-        {
-            Cases = [new("a", 0, null) { IsAsDocumented = true }, new("b", 5_000, 19_000) { ListedScheme = SignatureScheme.MlDsa87 }],
-        };
+        ExperimentDefinition written = ScenarioReader.Read("option-b-as-written").Experiment!;
+        StudyCase[] cases = [new("a", 0, null) { AsDocumented = written }, new("b", 590, 19_000) { Engine = StateEngine.LevelDb }];
+        var view = StudyView.Of(Advised(best: 350_000, divided: 700_000).Study with { Cases = cases }, CapacityReportOptions.Default);
 
-        var screen = FirstScreen.Of(StudyView.Of(study, CapacityReportOptions.Default));
+        Assert.Contains("caches do not fit", FirstScreen.Of(view).Caveat, StringComparison.Ordinal);
+        Assert.Contains("(590 with LevelDB)", Headline.Of(view), StringComparison.Ordinal);
+        Assert.Matches("As written 2,386 of 384 MB; Smaller caches .*; Recommended ", MemoryUse.Draw(view).ToString());
+    }
 
-        Assert.Contains("caches do not fit", screen.Caveat, StringComparison.Ordinal);
-        Assert.EndsWith("ML-DSA-87 (Dilithium) signatures, it sustains at most 19,000.", screen.Remedy, StringComparison.Ordinal);
+    [Fact]
+    public void Assumptions_come_by_their_effect_on_the_recommended_design()
+    {
+        StudyCase[] cases = [new("mild", 1, 300_000), new("large", 1, 0), new("slow", 1, 90_000), new("slowest", 1, 19_000)];
+        CapacityStudy study = SampleDecisions.Tuned(Searched, 350_000) with { AdvisedCases = cases };
+
+        Assert.Equal(["slowest: at most 19,000 TPS", "slow: at most 90,000 TPS", "large: does not fit"],
+            Risks.Of(StudyView.Of(study, CapacityReportOptions.Default)));
+    }
+
+    [Fact]
+    public void One_design_is_recommended_and_its_load_leaves_a_fifth_of_the_limit()
+    {
+        Advice advice = Advised(best: 350_000, divided: 700_000).Advice!;
+
+        Assert.Equal(StepKind.Division, advice.Step!.Kind);
+        Assert.InRange(advice.Tps, 350_000, 0.8 * 700_000);
+    }
+
+    [Fact]
+    public void The_length_of_a_bar_is_proportional_to_its_load()
+    {
+        Axis axis = ThroughputBars.AxisOf([7_200, 290_000, 1_000_000]);
+
+        Assert.Equal(0.29, axis.Place(290_000, 0, 1) / axis.Place(1_000_000, 0, 1), tolerance: 1e-9);
     }
 
     private static StudyView Advised(double best, double divided) =>

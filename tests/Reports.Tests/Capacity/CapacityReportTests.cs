@@ -51,8 +51,8 @@ public sealed partial class CapacityReportTests : IDisposable
         Assert.Equal(
             [
                 "capacity.json", "ceilings.csv", "charts/curve-1.png", "charts/curve-2.png", "charts/ladder.png",
-                "charts/load-finality.png", "charts/memory-use.png", "charts/memory.png", "charts/throughput.png",
-                "charts/tornado.png",
+                "charts/load-finality-planned.png", "charts/load-finality.png", "charts/map.png", "charts/memory-use.png",
+                "charts/memory.png", "charts/throughput.png", "charts/tornado.png",
                 "claims.csv", "contradictions.csv", "curves.csv", "gains.csv", "inputs.csv", "knees.csv", "probes.csv", "report.html",
                 "report.md", "sensitivities.csv",
             ],

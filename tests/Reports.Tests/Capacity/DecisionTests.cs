@@ -21,26 +21,14 @@ public sealed class DecisionTests
 
     [Fact]
     public void The_headline_is_about_the_scenarios_that_were_given_and_not_about_other_hardware() => Assert.Equal(
-        "Do not roll out Option A, Option B, one host or Option B as written as written. "
-        + "Option B, one host sustains about 60,000 TPS of the planned 1,000,000, 39 % less than the baseline.",
+        "Do not roll out Option A, Option B, one host or Option B as written as planned. "
+        + "Option B, one host sustains about 60,000 TPS of the planned 1,000,000. Set up differently, its hardware can run 280,000 TPS.",
         CapacityReport.Of(Tuned).Verdict);
 
-    [Theory]
-    [InlineData("a fast processor (AMD EPYC) and transactions that use only balances", "storage.state=memory", "costs=unknown-disk")]
-    [InlineData("a fast processor (AMD EPYC)", "costs=reference-0.3.0")]
-    [InlineData("transactions that use only balances", "storage.state=memory", "costs.machine=mine")]
-    [InlineData(null, "costs=reference", "machine.coreSpeed=0.5")]
-    [InlineData(null, "costs=skylake-2ghz")]
-    public void The_caveat_says_what_the_figures_at_best_assume_where_that_is_true(string? assumed, params string[] changes)
-    {
-        ExperimentDefinition best = ScenarioReader.Read("quickstart", changes).Experiment!;
-        CapacityStudy study = Tuned with
-        {
-            Scenarios = [.. Tuned.Scenarios.Select(s => s.Tuned is null ? s : s with { Tuned = s.Tuned with { Experiment = best } })],
-        };
-
-        Assert.Equal(assumed, FirstScreen.Of(View(study)).Caveat.TrimEnd('.').Split("“at best” assume ").ElementAtOrDefault(1));
-    }
+    [Fact]
+    public void The_caveat_says_what_the_node_leaves_out() => Assert.Contains(
+        "no Merkle tree of the state, no public key for each account, and no fast ML-DSA", FirstScreen.Of(View(Tuned)).Caveat,
+        StringComparison.Ordinal);
 
     [Theory]
     [InlineData("baseline")]
@@ -60,14 +48,14 @@ public sealed class DecisionTests
 
     [Fact]
     public void The_first_line_says_if_no_setting_helps() =>
-        Assert.Contains("as written, and other settings do not help.", CapacityReport.Of(Searched).Verdict, StringComparison.Ordinal);
+        Assert.Contains("as planned, and other settings do not help.", CapacityReport.Of(Searched).Verdict, StringComparison.Ordinal);
 
     [Fact]
     public void The_first_line_says_if_settings_are_enough_and_then_no_hardware_is_advised()
     {
-        CapacityStudy study = SampleDecisions.Tuned(Searched, 1_100_000);
+        CapacityStudy study = SampleDecisions.Tuned(Searched, 1_300_000);
 
-        Assert.Contains("but other settings on the same hardware are enough.", CapacityReport.Of(study).Verdict, StringComparison.Ordinal);
+        Assert.EndsWith("its hardware can run the planned load.", CapacityReport.Of(study).Verdict, StringComparison.Ordinal);
         Assert.Empty(FirstScreen.Of(View(study)).Hardware);
     }
 
@@ -78,20 +66,20 @@ public sealed class DecisionTests
         "(plan.html)", MarkdownWriter.Text(CapacityReport.Of(SampleDecisions.Tuned(Searched, tps))), StringComparison.Ordinal);
 
     [Fact]
-    public void The_first_line_says_if_the_load_is_sustained_as_written()
+    public void The_first_line_says_if_the_load_is_sustained_as_planned()
     {
         StudyView view = View(SampleStudies.Options);
 
         Assert.Equal(view.Scenarios.Min(s => s.Decision.Verdict), Recommendation.Chosen(view)!.Decision.Verdict);
-        Assert.StartsWith($"Roll out {Recommendation.Chosen(view)!.Label}: it sustains the planned 50,000 TPS as written.",
+        Assert.StartsWith($"Roll out {Recommendation.Chosen(view)!.Label}: it sustains the planned 50,000 TPS.",
             Headline.Of(view), StringComparison.Ordinal);
     }
 
     [Fact]
-    public void Cause_remedy_hardware_and_caveat_follow_in_that_order_before_anything_that_is_folded()
+    public void Cause_remedy_caveat_and_hardware_follow_in_that_order_before_anything_that_is_folded()
     {
         string page = HtmlWriter.Page(CapacityReport.Of(Tuned)).Split("<main>")[1];
-        string[] parts = ["Do not roll out", "The limit is", "with balances in memory", "No hardware was found", "predictions", "<details>"];
+        string[] parts = ["Do not roll out", "The limit is", "with balances in memory", "predictions", "No hardware was found", "<details>"];
         int[] places = [.. parts.Select(part => page.IndexOf(part, StringComparison.Ordinal))];
 
         Assert.DoesNotContain(-1, places);

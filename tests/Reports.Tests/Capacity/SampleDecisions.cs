@@ -84,6 +84,7 @@ internal static class SampleDecisions
         BestSettings Judged(double tps) => subject.Tuned! with
         {
             SustainedTps = tps,
+            CeilingTps = 1.2 * tps,
             Judged = subject with
             {
                 Experiment = subject.Tuned.Experiment, Knee = new(tps, tps, tps, tps, tps), Likely = new(0.5 * tps, 1.5 * tps),
