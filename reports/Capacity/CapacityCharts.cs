@@ -1,6 +1,5 @@
 using Aurigraph.Capacity.Study;
 using Aurigraph.Reports.Capacity.Page;
-using Aurigraph.Reports.Capacity.Wording;
 using Aurigraph.Reports.Charts;
 using Aurigraph.Reports.Maps;
 
@@ -31,14 +30,13 @@ internal static class CapacityCharts
     /// <summary>The maps of the featured scenario at its highest load, and of its recommended design at 70 % of its own.</summary>
     public static IEnumerable<(string Name, Chart Chart)> Maps(StudyView view)
     {
-        static string At(LoadPoint? point) => point is null ? "" : $", at {LoadWords.About(point.Rate)} TPS";
         if (view.Featured is not { Capacity: var planned, Label: var label })
             yield break;
-        yield return ("map", DeploymentMap.Of(planned.Experiment, planned.AtKnee?.Result, $"{label} as planned{At(planned.AtKnee)}"));
+        yield return ("map", DeploymentMap.Of(planned.Experiment, planned.AtKnee?.Result, $"{label} as planned"));
         if (view.Advice is not { Design: var design })
             yield break;
         LoadPoint? usual = design.Judged?.AtSeventyPercent;
-        yield return ("map-recommended", DeploymentMap.Of(design.Experiment, usual?.Result, $"{label} as recommended{At(usual)}"));
+        yield return ("map-recommended", DeploymentMap.Of(design.Experiment, usual?.Result, $"{label} as recommended"));
     }
 
     /// <summary>Renders all charts into a folder.</summary>

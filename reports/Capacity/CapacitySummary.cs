@@ -24,8 +24,9 @@ internal static class CapacitySummary
         bool isBrief = !view.Options.HasDetails;
         bool isCrowded = isBrief && view.Scenarios.Count > RoomyMax;
         string cause = isCrowded && view.Featured is { } featured ? LimitCause.Brief(featured) : screen.Cause;
-        string remedy = isBrief && view.Advice is { } advice ? advice.Brief : $"{screen.Remedy} {screen.Price}".TrimEnd();
-        yield return Said(new("cause", cause), new("remedy", remedy + file), new("conditions", screen.Conditions));
+        string remedy = !isBrief || view.Advice is not { } advice ? $"{screen.Remedy} {screen.Price}".TrimEnd() + file
+            : isCrowded ? advice.Brief : $"{advice.Brief} {advice.Limit}{file}";
+        yield return Said(new("cause", cause), new("remedy", remedy), new("conditions", screen.Conditions));
         yield return Said(ConfirmationWords.Of(view));
         if (view.Scenarios.Count > 0)
             yield return DecisionTables.Brief(view);
@@ -51,8 +52,8 @@ internal static class CapacitySummary
     {
         if (view.Featured is not { } featured)
             return "";
-        string risk = Risks.Of(view) is [var worst, ..] ? $"With {worst}." : "The report says what it assumes.";
-        return $"This is a prediction. {risk} {Certainty.Warnings(featured)}".TrimEnd();
+        string risk = Risks.Of(view) is [var worst, ..] ? $"The worst case is {worst}." : "The report says what it assumes.";
+        return $"A prediction. {risk} {Certainty.Warnings(featured)}".TrimEnd();
     }
 
     private static Facts Said(params IEnumerable<Fact> facts) => Facts.OfSummary(facts.Where(fact => fact.Text.Length > 0));

@@ -2,6 +2,7 @@ using Aurigraph.Capacity.Planning;
 using Aurigraph.Capacity.Search;
 using Aurigraph.Capacity.Study;
 using Aurigraph.Experiment;
+using Aurigraph.Reports.Capacity.Judgement;
 using Aurigraph.Reports.Capacity.Wording;
 using Aurigraph.Units;
 
@@ -36,7 +37,31 @@ internal sealed record Advice(ScenarioView Scenario, BestSettings Design, StepTo
     }
 
     /// <summary>The load, what to change for it, and its margin.</summary>
-    public string Sentence
+    public string Sentence => $"{Action} That leaves room to recover from a restart. {Limit}";
+
+    /// <summary>Everything that the design gives up, and what keeping all validators would cost; empty if it gives up nothing.</summary>
+    public string Price => Design.GivesUp.Count == 0 ? ""
+        : $"{SettingsWords.GivesUp(Design)} {SettingsWords.AllValidators(Scenario)}".TrimEnd();
+
+    /// <summary>The load and the main changes, for a terminal.</summary>
+    public string Brief
+    {
+        get
+        {
+            string nodes = Fewer is [_, ..] fewer ? $" on {LoadWords.List(fewer)}" : "";
+            bool moves = Scenario.Capacity.Experiment.Storage.IsOnDisk && !Design.Experiment.Storage.IsOnDisk;
+            string state = moves ? ", with balances in memory" : "";
+            return nodes.Length + state.Length == 0 ? Action : $"Run {NumberFormat.Count(Tps)} TPS{nodes}{state}.";
+        }
+    }
+
+    /// <summary>The highest load of the design, as a sentence.</summary>
+    public string Limit => $"The limit is {NumberFormat.Count(Design.SustainedTps)} TPS.";
+
+    /// <summary>What must be true before the design is rolled out, beginning with "if"; null if nothing must.</summary>
+    public string? Conditions => Judged is { Decision.Verdict: GoVerdict.GoIf } judged ? judged.Reason : null;
+
+    private string Action
     {
         get
         {
@@ -45,20 +70,9 @@ internal sealed record Advice(ScenarioView Scenario, BestSettings Design, StepTo
                 .. SettingsWords.Phrases(Scenario.Capacity.Experiment, Design.Experiment),
                 .. Step is { } step ? [StepWords.Thing(step)] : Array.Empty<string>(),
             ];
-            return $"Run {NumberFormat.Count(Tps)} TPS with {LoadWords.List([.. changes.DefaultIfEmpty("other settings")])}. {Margin}";
+            return $"Run {NumberFormat.Count(Tps)} TPS with {LoadWords.List([.. changes.DefaultIfEmpty("other settings")])}.";
         }
     }
-
-    /// <summary>Everything that the design gives up, and what keeping all validators would cost; empty if it gives up nothing.</summary>
-    public string Price => Design.GivesUp.Count == 0 ? ""
-        : $"{SettingsWords.GivesUp(Design)} {SettingsWords.AllValidators(Scenario)}".TrimEnd();
-
-    /// <summary>The load, the limit and the nodes that remain, for a terminal.</summary>
-    public string Brief => $"Run {NumberFormat.Count(Tps)} TPS{(Fewer is [_, ..] fewer ? $" on {LoadWords.List(fewer)}" : "")}"
-        + $"{(Scenario.Capacity.Experiment.Storage.IsOnDisk && !Design.Experiment.Storage.IsOnDisk ? ", with balances in memory" : "")}."
-        + $" The limit is {NumberFormat.Count(Design.SustainedTps)}.";
-
-    private string Margin => $"That leaves room to recover from a restart; the limit is {NumberFormat.Count(Design.SustainedTps)} TPS.";
 
     private string[] Fewer =>
     [

@@ -17,7 +17,7 @@ internal static class Certainty
             : "These figures are predictions for this tool’s node, not measurements of other software. That node has no Merkle tree of the "
                 + "state, no public key for each account, and no fast ML-DSA.";
         string[] sentences = [software, Assumptions.Deciding(view, scenario), Peak(scenario.Capacity.Experiment.Workload),
-            Untested(scenario.Capacity) ?? SlowMotion(scenario.Capacity), Doubt(scenario) ?? NoDoubt(scenario)];
+            Untested(scenario.Capacity) ?? SlowMotion(scenario.Capacity), Doubt(scenario) ?? NoDoubt(view, scenario)];
         return string.Join(' ', sentences.Where(sentence => sentence.Length > 0));
     }
 
@@ -49,6 +49,7 @@ internal static class Certainty
             : $"The real limit of {scenario.Label} may be {LoadWords.Range(likely.Low, likely.High)}, so measure before you decide.";
     }
 
-    private static string NoDoubt(ScenarioView scenario) =>
-        scenario is { Likely: not null, Need: > 0 } ? "No likely error changes the verdict." : "";
+    /// <summary>A recommended design has its own conditions, which this would seem to contradict.</summary>
+    private static string NoDoubt(StudyView view, ScenarioView scenario) =>
+        view.Advice is null && scenario is { Likely: not null, Need: > 0 } ? "No likely error changes the verdict." : "";
 }

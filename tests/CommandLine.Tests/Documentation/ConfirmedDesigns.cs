@@ -17,14 +17,14 @@ internal static class ConfirmedDesigns
         .. Recorded.Skip(1).Select(Line),
     ];
 
-    /// <summary>Adds the projected and the live throughput to a table whose first column names the designs.</summary>
+    /// <summary>Adds the live throughput to a table whose first column names the designs.</summary>
     public static string[] AddedTo(string[] table) =>
     [
-        $"{table[0]} Overloaded: predicted TPS | Overloaded: measured TPS |",
-        $"{table[1]} ---: | ---: |",
+        $"{table[0]} Measured as planned |",
+        $"{table[1]} ---: |",
         .. from line in table.Skip(2)
            let design = ReferencePage.Cells(line)[0]
-           select $"{line} {Rates(design, "projectedTps")} | {Rates(design, "liveTps")} |",
+           select $"{line} {Rates(design, "liveTps")} |",
     ];
 
     private static string Line(string[] row) =>
