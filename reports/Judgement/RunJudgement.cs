@@ -4,6 +4,7 @@ using Aurigraph.Experiment;
 using Aurigraph.Measurement;
 using Aurigraph.Reports.Text;
 using Aurigraph.Reports.Thresholds;
+using Aurigraph.Reports.Workloads;
 
 namespace Aurigraph.Reports.Judgement;
 
@@ -84,6 +85,19 @@ internal static class RunJudgement
 
     /// <summary>Whether the nodes kept up with the queries, if there are any.</summary>
     public static bool AnswersQueries(RunResult result) => result.Queries?.Reaches(LoadShares.Carried) ?? true;
+
+    /// <summary>Whether a smaller share of the queries was answered than was committed of the transactions, and nothing worse
+    /// happened.</summary>
+    public static bool QueriesFailMost(RunResult result)
+    {
+        Throughput t = result.Throughput.ForClients();
+        return result.Queries is { } queries && !AnswersQueries(result) && Finding(result) switch
+        {
+            RunFinding.QueriesUnanswered => true,
+            RunFinding.Saturated or RunFinding.NodesBehind => QueryWords.RateShare(queries) < t.CommittedTps / t.OfferedTps,
+            _ => false,
+        };
+    }
 
     /// <summary>Whether the verdict is that the load was not carried. A scale model does not judge the plan.</summary>
     public static bool FailsPlan(RunResult result) =>

@@ -6,6 +6,7 @@ using Aurigraph.Reports.Model;
 using Aurigraph.Reports.Summary;
 using Aurigraph.Reports.Text;
 using Aurigraph.Reports.Thresholds;
+using Aurigraph.Reports.Workloads;
 using Aurigraph.Units;
 
 namespace Aurigraph.Reports.Page;
@@ -16,9 +17,13 @@ internal static class KeyFigures
     /// <summary>A tile with the paths of the metrics whose thresholds it shows.</summary>
     private sealed record KeyFigure(string Name, string Value, string Unit, string Beneath, params string[] Paths);
 
-    /// <summary>Throughput, finality and memory, which follow the verdict.</summary>
-    public static Tiles First(RunResult result, ExperimentDefinition experiment) =>
-        new(WithThresholds(result, experiment, MainTiles(result)), IsFirst: true);
+    /// <summary>Throughput, finality, memory and any queries, which follow the verdict. Queries come first if they failed most.</summary>
+    public static Tiles First(RunResult result, ExperimentDefinition experiment)
+    {
+        KeyFigure[] queries = result.Queries is { } figures ? [QueryTile(figures)] : [];
+        KeyFigure[] tiles = RunJudgement.QueriesFailMost(result) ? [.. queries, .. MainTiles(result)] : [.. MainTiles(result), .. queries];
+        return new Tiles(WithThresholds(result, experiment, tiles), IsFirst: true);
+    }
 
     /// <summary>The figures below the first charts.</summary>
     public static Tiles Others(RunResult result, ExperimentDefinition experiment) =>
@@ -60,6 +65,10 @@ internal static class KeyFigures
         yield return new("Memory per node", peak[0], peak[1], largest is null ? "no node measured"
             : $"peak of {largest.Id}; mean {NumberFormat.Bytes(result.Nodes.Average(n => (double)n.MemoryPeak))}", "node.memoryPeak.max");
     }
+
+    private static KeyFigure QueryTile(QueryFigures queries) => new("Queries answered", NumberFormat.Short(queries.AnsweredPerSecond),
+        "a second", $"of {NumberFormat.Short(queries.OfferedPerSecond)} offered ({NumberFormat.Percent(QueryWords.RateShare(queries))})",
+        "queries.answeredPerSecond", "queries.answeredShare");
 
     private static IEnumerable<KeyFigure> OtherTiles(RunResult result, ExperimentDefinition experiment)
     {

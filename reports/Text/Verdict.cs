@@ -60,6 +60,7 @@ public sealed record Verdict(string Sentence, string Beneath, bool Holds)
         bool fails = RunJudgement.FailsPlan(result) && !RunJudgement.WaitedForLeader(result, experiment);
         string subject = fails ? $"{system} did not sustain its load. It" : system;
         string ofOffered = $"of the {offered} TPS offered{PlannedLoad.BesideMean(result, experiment)}";
+        string WithQueries(string ofTransactions) => $"{subject} {WorstFirst(result, ofTransactions)}";
         return RunJudgement.Finding(result) switch
         {
             RunFinding.Violation => Violation(result, system, experiment),
@@ -67,18 +68,27 @@ public sealed record Verdict(string Sentence, string Beneath, bool Holds)
             RunFinding.Killed => $"{system} does not fit {Killed(result, experiment)}. It committed {committed} {ofOffered}.",
             RunFinding.NoLoad => $"{system} was offered no load, so nothing was measured.",
             RunFinding.NothingCommitted => $"{subject} committed none {ofOffered}{WhyNothing(result, experiment)}.",
-            RunFinding.Saturated => $"{subject} committed {committed} ({NumberFormat.Percent(t.CommittedTps / t.OfferedTps)}) {ofOffered}, "
-                + $"because {LossCause.Of(result, experiment)}.{NotFinal(result)}",
+            RunFinding.Saturated => WithQueries($"committed {committed} ({NumberFormat.Percent(t.CommittedTps / t.OfferedTps)}) "
+                + $"{ofOffered}, because {LossCause.Of(result, experiment)}.{NotFinal(result)}"),
             RunFinding.NothingFinal => $"{subject} committed {committed} TPS, all of them submitted before the measurement began. "
                 + "No later transaction became final.",
             RunFinding.NodesBehind =>
-                $"{subject} committed {committed} TPS, but {NodesBehind.Of(result)!.Clause}.{NotFinal(result)}{FullDisks(result)}",
+                WithQueries($"committed {committed} TPS, but {NodesBehind.Of(result)!.Clause}.{NotFinal(result)}{FullDisks(result)}"),
             RunFinding.QueriesUnanswered => $"{subject} committed {committed} TPS, but answered only {QueryWords.Rates(result.Queries!)}."
                 + NotFinal(result) + FullDisks(result),
             _ when fails => $"{subject} committed {committed} {ofOffered}.{NotFinal(result)}{FullDisks(result)}",
             _ => Sustained(result, experiment, system, objection) + FullDisks(result)
                 + (result.Stranded is { } stranded && result.FullDisks.Count == 0 ? $" But {stranded.Finding}" : ""),
         };
+    }
+
+    /// <summary>What became of the transactions and of failed queries, without the subject of the first sentence.</summary>
+    private static string WorstFirst(RunResult result, string ofTransactions)
+    {
+        if (result.Queries is not { } queries || RunJudgement.AnswersQueries(result))
+            return ofTransactions;
+        string ofQueries = $"{QueryWords.Shortfall(queries)}.";
+        return RunJudgement.QueriesFailMost(result) ? $"{ofQueries} It {ofTransactions}" : $"{ofTransactions} It {ofQueries}";
     }
 
     private static string Violation(RunResult result, string system, ExperimentDefinition experiment)

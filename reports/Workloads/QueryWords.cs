@@ -28,6 +28,15 @@ public static class QueryWords
     internal static string Rates(QueryFigures queries) =>
         $"{NumberFormat.Short(queries.AnsweredPerSecond)} of the {NumberFormat.Short(queries.OfferedPerSecond)} queries per second";
 
+    /// <summary>The answered rate as a share of the offered rate; 1 if nothing was offered.</summary>
+    internal static double RateShare(QueryFigures queries) =>
+        queries.OfferedPerSecond > 0 ? queries.AnsweredPerSecond / queries.OfferedPerSecond : 1;
+
+    /// <summary>"answered only 1.2K (60 %) of the 2.0K queries per second".</summary>
+    internal static string Shortfall(QueryFigures queries) =>
+        $"answered only {NumberFormat.Short(queries.AnsweredPerSecond)} ({NumberFormat.Percent(RateShare(queries))}) of the "
+        + $"{NumberFormat.Short(queries.OfferedPerSecond)} queries per second";
+
     /// <summary>The warning for queries that were not sustained; null if they were, or if there are none.</summary>
     internal static Warning? Warning(QueryFigures? queries) => queries?.Reaches(LoadShares.Carried) != false ? null
         : new Warning(WarningCode, $"The nodes answered only {Rates(queries)}. Queries fail if their node is overloaded, down, cut off "
