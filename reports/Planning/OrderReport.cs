@@ -69,7 +69,8 @@ internal static class OrderReport
             new(new Heading("What could go wrong"), new Bullets(risks.Take(RisksShown))),
         ];
         yield return Columns(new Box(besideMap) { Css = "stack" }, Figure.Of(Map(design)));
-        yield return Columns([Figure.Of(PriceDrawing.Of(order)), .. Tables(answer, order).Select(more => new Box(more))]);
+        Block[] prices = order.OtherLoads.Count > 0 ? [Figure.Of(PriceDrawing.Of(order))] : [];
+        yield return Columns([.. prices, .. Tables(answer, order).Select(more => new Box(more))]);
         yield return new Section(new Fold("Further risks, and what the design assumes",
             new Bullets(risks.Skip(RisksShown)), new Facts(Conditions(order))));
     }

@@ -2,6 +2,7 @@ using Aurigraph.Capacity.Hardware;
 using Aurigraph.Capacity.Orders;
 using Aurigraph.Capacity.Planning;
 using Aurigraph.Experiment;
+using Aurigraph.Reports.Text;
 using Aurigraph.Units;
 
 namespace Aurigraph.Reports.Planning;
@@ -74,8 +75,8 @@ internal static class OrderRisks
             yield return $"Two rented machines may share one server. Start them in {Placement(deployment)}, so that they fail separately.";
         bool lacksDisk = lines
             .Any(line => line is { Kind: BillKind.Machine, Price: null, Machine.Host: { Disk: not { StatesSpeed: true } } });
-        yield return $"The design assumes {(lacksDisk ? "cores and disks" : "cores")} as fast as in the cost table "
-            + $"\"{design.Experiment.Costs.Name}\". Calibrate one machine before you rely on it.";
+        string disks = lacksDisk ? $", and the disk of {CoreWords.Table(design.Experiment.Costs)}" : "";
+        yield return $"The design assumes {CoreWords.Assumed(design.Experiment)}{disks}. Calibrate one machine before you rely on it.";
         if (OrderWords.Guessed(design) is { Length: > 0 } guessed)
             yield return $"These figures are guesses: {guessed}.";
         if (design.Experiment.RecordLimits().HasRecords && design.Experiment.Costs is { RecordMergeShare: null, StoreMergePerByteNs: > 0 })

@@ -94,15 +94,17 @@ internal static class OrderTables
         string[] Row(string name, string bound, Func<RunResult, double> of, Func<double, string> text, double worse) =>
             [name, text(of(whole!)), losses.Length == 0 ? NumberFormat.Nothing : text(of(losses.MaxBy(run => worse * of(run))!)), bound];
         string Tps(double? tps) => tps is { } finite && double.IsFinite(finite) ? NumberFormat.Count(finite) : NumberFormat.Nothing;
+        string percentile = OrderWords.Percentile(design.Target);
+        double floorMs = 1_000 * design.Floor.Finality(Distribution.PercentileOf(percentile)!.Value / 100);
         string[][] rows = whole is null ?
         [
             ["Highest TPS", Tps(design.Limit?.Tps), Tps(design.AfterLoss?.Tps), target],
-            ["Finality, p95 without queues", NumberFormat.Milliseconds(1_000 * design.Floor.Finality(0.95)), NumberFormat.Nothing, limit],
+            [$"Finality, {percentile} without queues", NumberFormat.Milliseconds(floorMs), NumberFormat.Nothing, limit],
         ] :
         [
             Row("Committed TPS", $"{NumberFormat.Count(design.Target.Tps)} offered", run => run.Throughput.CommittedTps,
                 tps => Tps(tps), -1),
-            Row("Finality, p95", limit, run => run.Finality.P95 ?? 0, ms => NumberFormat.Milliseconds(ms), 1),
+            Row($"Finality, {percentile}", limit, run => run.Finality.Of(percentile) ?? 0, ms => NumberFormat.Milliseconds(ms), 1),
             Row("Memory of the fullest container", "100 %",
                 run => run.Containers.Max(c => OrderWords.MemoryUsed(design.Trial!, c) / c.MemoryLimit),
                 share => NumberFormat.Percent(share), 1),

@@ -130,12 +130,21 @@ public static class OrderWords
 
     internal static string Limit(Order order) => order.Obstacle is { } limit ? ObstacleWords.Cause(limit) : "";
 
+    /// <summary>The percentile of finality to report: p95, unless the target limits only another one.</summary>
+    internal static string Percentile(PlanTarget target)
+    {
+        string[] limited =
+            [.. target.Conditions.Select(c => c.LimitedFinality).OfType<string>().Where(name => Distribution.PercentileOf(name) < 100)];
+        return limited.Length == 0 || limited.Contains("p95") ? "p95" : limited[0];
+    }
+
     internal static string Simulation(Order order)
     {
         if (order.Design.Trial is not { } trial)
             return $"no resource is more than {NumberFormat.Percent(order.Assurance.Utilisation)} busy; a simulation may raise the price";
         string gap = trial.WorstLoss is { GapMs: > 0 } worst ? $"; a loss stops commits for {NumberFormat.Elapsed(worst.GapMs)}" : "";
-        return $"{NumberFormat.Count(trial.Result.Throughput.CommittedTps)} TPS, p95 {NumberFormat.Milliseconds(trial.Result.Finality.P95)}"
+        string percentile = Percentile(order.Design.Target), finality = NumberFormat.Milliseconds(trial.Result.Finality.Of(percentile));
+        return $"{NumberFormat.Count(trial.Result.Throughput.CommittedTps)} TPS, {percentile} {finality}"
             + $"; busiest: {trial.Busiest.Name} of {trial.Busiest.Where}, {NumberFormat.Percent(trial.Busiest.Utilisation)}{gap}";
     }
 

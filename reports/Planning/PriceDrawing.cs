@@ -24,7 +24,8 @@ internal static class PriceDrawing
         (double low, double high) = design.DrawnTps is { Low: > 0 } drawn ? drawn : (target, target);
         var point = new Point(order.Qualifies ? "recommended" : "nearest", "b", SeriesMarker.Diamond, design.Bill.Total, target, low, high);
         (double, double)[] line = [.. order.OtherLoads.Append(design).Select(plan => (plan.Target.Tps, plan.Bill.Total)).Order()];
-        return new Chart("Price against throughput", "line: the bill for other loads, calculated; bar: 90 % of the draws of its limit",
+        return new Chart("Price against throughput",
+            "line: the bill for other loads, calculated; bar: the limit of this design in 90 % of the random samples",
             narrow => Draw([point], line, target, design.Bill.Currency, narrow));
     }
 

@@ -55,7 +55,7 @@ public sealed class DecisionTests
             Scenarios = [.. Searched.Scenarios.Select(s => s with { Experiment = s.Experiment with { Costs = option.Costs } })],
         };
 
-        Assert.Contains("the cores of the cost table skylake-2ghz", FirstScreen.Of(View(study)).Caveat, StringComparison.Ordinal);
+        Assert.Contains("the cores of an Intel Xeon Processor @ 2.00GHz", FirstScreen.Of(View(study)).Caveat, StringComparison.Ordinal);
     }
 
     [Fact]
