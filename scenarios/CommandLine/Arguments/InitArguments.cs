@@ -1,5 +1,6 @@
 using System.CommandLine;
 using System.Globalization;
+using Aurigraph.Measurement;
 using Aurigraph.Scenarios;
 using Aurigraph.Scenarios.Drafts;
 using Aurigraph.Units;
@@ -13,19 +14,40 @@ internal sealed class InitArguments
     private const int CountMax = 1_000;
     private const double CoresMax = 4_096;
 
+    /// <summary>A request has at most 64 KB. It must also hold the largest signature, and HTTP encodes both as text.</summary>
+    private const int BytesMax = 40_000;
+
+    /// <summary>A call needs about this much to name its value.</summary>
+    private const int TransactionBytesMin = 128;
+
+    private static readonly string[] Percentiles = [.. Distribution.Percentiles.Where(p => p.Percentile < 100).Select(p => p.Name)];
+
     private readonly NeedOption _rate = Number("--rate", "Load in transactions per second, such as 50K. Default: 1000.", 1e9,
         (needs, rate) => needs with { Choices = needs.Choices with { Rate = rate } });
-    private readonly NeedOption _finality = Time("--finality",
-        "Time within which 95 % of transactions must be final. Default: 200ms, or 1s across regions.",
-        (needs, time) => needs with { Finality = time });
+    private readonly NeedOption _finality = new(
+        Declared("--finality", "TIME", "Time within which 95 % of transactions must be final. For another percentile, write it first, "
+            + "as in \"p99 50ms\". Default: 200ms, or 1s across regions."),
+        $"a time with its unit, such as 200ms, or a percentile ({string.Join(", ", Percentiles)}) and a time, such as \"p99 50ms\",",
+        WithFinality);
     private readonly NeedOption _organisations = Whole("--organisations",
         "Number of organisations. Each gets a validator, a business node and a zone.", 100, (needs, n) => needs with { Organisations = n });
     private readonly NeedOption _regions =
         Whole("--regions", "Number of regions, on several continents.", 5, (needs, count) => needs with { Regions = count });
     private readonly NeedOption _zones =
         Whole("--zones", "Number of availability zones in each region.", 20, (needs, count) => needs with { Zones = count });
-    private readonly NeedOption _accounts =
-        Whole("--accounts", "Number of accounts, such as 50M.", 2_000_000_000, (needs, count) => needs with { Accounts = count });
+    private readonly NeedOption _accounts = Whole("--accounts",
+        "Number of accounts, such as 50M. An account holds only a balance of 8 bytes; for other data, use --values.", 2_000_000_000,
+        (needs, count) => needs with { Accounts = count });
+    private readonly NeedOption _values = Whole("--values",
+        "Number of values (records) that your service stores, such as 30M. Each transaction replaces one. Default: none, or 1M with "
+            + "--size.",
+        2_000_000_000, (needs, count) => needs with { Values = (needs.Values ?? StoredValues.Usual) with { Count = count } });
+    private readonly NeedOption _valueSize = Size("--size", "Size of each value, such as 1KB. Default: 500B.", new ByteCount(1),
+        (needs, size) => needs with { Values = (needs.Values ?? StoredValues.Usual) with { Size = size } });
+    private readonly NeedOption _transactionSize = Size("--transaction-size",
+        "Size of a transaction without its signature. Default: 250B, or enough to carry its value.",
+        new ByteCount(TransactionBytesMin),
+        (needs, size) => needs with { TransactionSize = size });
     private readonly NeedOption _contract = new(
         Declared("--contract", "TIME", "CPU time of the contract in each transaction, such as 20us. Default: plain transfers."),
         "a time with its unit, such as 20us, up to 1s,",
@@ -59,7 +81,10 @@ internal sealed class InitArguments
         (needs, name) => needs with { Choices = needs.Choices with { Network = name } });
 
     private IEnumerable<NeedOption> OfNewNetworks =>
-        [_finality, _organisations, _regions, _zones, _accounts, _contract, _queries, _retention, _clients, _signatures, _servers];
+    [
+        _finality, _organisations, _regions, _zones, _accounts, _values, _valueSize, _transactionSize, _contract, _queries, _retention,
+        _clients, _signatures, _servers,
+    ];
 
     private IEnumerable<NeedOption> All => [_rate, .. OfNewNetworks, _cores, _memory, _validators, _business, _network];
 
@@ -88,8 +113,16 @@ internal sealed class InitArguments
         needs = _rate.Ask(terminal, needs, "How many transactions a second do you expect?", "1000");
         needs = _organisations.Ask(terminal, needs, "How many organisations run the network?", "1");
         needs = _regions.Ask(terminal, needs, "In how many regions?", "1");
-        needs = _finality.Ask(terminal, needs, "Within what time must 95 % be final?", needs.Regions > 1 ? "1s" : "200ms");
-        needs = _accounts.Ask(terminal, needs, "How many accounts are there?", "1M");
+        needs = _zones.Ask(terminal, needs, "In how many availability zones of each region?",
+            needs.Organisations > 1 ? "one for each organisation" : "1");
+        needs = _finality.Ask(terminal, needs, "Within what time must 95 % be final (or name a percentile: p99 50ms)?",
+            needs.Regions > 1 ? "1s" : "200ms");
+        needs = _accounts.Ask(terminal, needs, "How many accounts are there? Each holds only a balance of 8 bytes.", "1M");
+        needs = _values.Ask(terminal, needs, "How many values, such as documents, do transactions update (such as 30M)?", "none");
+        if (needs.Values is { } values)
+            needs = _valueSize.Ask(terminal, needs, "How large is each value?", values.Size.ToString());
+        needs = _transactionSize.Ask(terminal, needs, "How large is a transaction without its signature?",
+            needs.Values is null ? "250B" : "enough for its value");
         needs = _contract.Ask(terminal, needs, "How much CPU time does a contract take (such as 20us)?", "no contracts");
         needs = _queries.Ask(terminal, needs, "How many queries are there for each transaction?", "0");
         needs = _retention.Ask(terminal, needs, "How long must an archive keep transactions (such as 30d)?", "no archive");
@@ -117,9 +150,23 @@ internal sealed class InitArguments
         new(Declared(name, "TIME", description), "a time with its unit, such as 200ms or 30d,",
             (needs, text) => DurationReader.Read(text, out Duration time) is null && time > Duration.Zero ? apply(needs, time) : null);
 
+    private static NeedOption Size(string name, string description, ByteCount min, Func<Needs, ByteCount, Needs> apply) =>
+        new(Declared(name, "SIZE", description), $"a size with its unit, from {min} to {new ByteCount(BytesMax)},",
+            (needs, text) => SizeReader.Read(text, out ByteCount size) is null && size >= min && size.Bytes <= BytesMax
+                ? apply(needs, size) : null);
+
     private static NeedOption Among(string name, string description, string[] values, Func<Needs, string, Needs> apply) =>
         new(Declared(name, "NAME", $"{description}: {values[0]} (the default), {string.Join(", ", values[1..])}."),
             $"one of {string.Join(", ", values)}", (needs, text) => values.Contains(text) ? apply(needs, text) : null);
+
+    /// <summary>Reads "50ms", "p99 50ms", or "p99 &lt; 50ms" as in a threshold.</summary>
+    private static Needs? WithFinality(Needs needs, string text)
+    {
+        (string percentile, string limit) = text.Split([' ', '<'], 2, StringSplitOptions.RemoveEmptyEntries) is [['p', ..] name, var rest]
+            ? (name == "p99.9" ? "p999" : name, rest.TrimStart(' ', '<')) : (ScenarioDraft.UsualPercentile, text);
+        return Percentiles.Contains(percentile) && DurationReader.Read(limit, out Duration time) is null && time > Duration.Zero
+            ? needs with { Finality = time, Percentile = percentile } : null;
+    }
 
     /// <summary>A number without a unit is in gigabytes.</summary>
     private static ByteCount? SizeIn(string text)

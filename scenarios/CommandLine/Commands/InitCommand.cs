@@ -3,7 +3,6 @@ using System.Text.Json.Nodes;
 using Aurigraph.CommandLine.Arguments;
 using Aurigraph.CommandLine.Output;
 using Aurigraph.Reports.Output;
-using Aurigraph.Runs;
 using Aurigraph.Scenarios;
 using Aurigraph.Scenarios.Compose;
 using Aurigraph.Scenarios.Drafts;
@@ -93,10 +92,7 @@ internal static class InitCommand
             Console.Out.Write(JsonText.Of(new JsonObject { ["file"] = path, ["containers"] = containers }));
             return ExitCode.Done;
         }
-        string[] planning = draft.PlanOptions is not { } options ? []
-            : ["Find what it takes:", $"  {ProgramName.Text} plan {ReplayCommand.Word(path)} {options} --out designs"];
-        Terminal.Print([$"{path}: {Counted.Of(reading.Experiment.Deployment.Containers.Count, "container")}. Run it:",
-            $"  {ProgramName.Text} run {path}", .. planning, .. reading.Warnings.Select(w => $"  warning {w.Code}: {w.Text}")]);
+        Terminal.Print([.. DraftSummary.Of(path, draft, reading.Experiment, reading.Warnings)]);
         return ExitCode.Done;
     }
 }

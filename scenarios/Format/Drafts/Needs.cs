@@ -9,8 +9,11 @@ public sealed record Needs(DraftChoices Choices)
     private const int QuorumMin = 3;
     private const long AccountsUnstated = 1_000_000;
 
-    /// <summary>The limit of the 95th percentile of finality; null for one that suits the network.</summary>
+    /// <summary>The limit of the <see cref="Percentile"/> of finality; null for one that suits the network.</summary>
     public Duration? Finality { get; init; }
+
+    /// <summary>The percentile that <see cref="Finality"/> limits, as a threshold names it: p50, p90, p95, p99 or p999.</summary>
+    public string Percentile { get; init; } = ScenarioDraft.UsualPercentile;
 
     /// <summary>The number of organisations; at least 1. Several have a zone each, unless zones are stated.</summary>
     public int Organisations { get; init; } = 1;
@@ -26,6 +29,12 @@ public sealed record Needs(DraftChoices Choices)
 
     /// <summary>The number of accounts; null for the default.</summary>
     public long? Accounts { get; init; }
+
+    /// <summary>The values that transactions replace; null if they change only the balances of accounts.</summary>
+    public StoredValues? Values { get; init; }
+
+    /// <summary>The size of a transaction without its signature, from 128 B to 40 KB; null for 250 B, or what its value needs.</summary>
+    public ByteCount? TransactionSize { get; init; }
 
     /// <summary>The CPU time of the contract in each transaction, up to a second; null for plain transfers.</summary>
     public Duration? Contract { get; init; }
@@ -83,12 +92,16 @@ public sealed record Needs(DraftChoices Choices)
                 + (Signatures is null ? "" : $"crypto: {{ scheme: {Signatures} }}\n"),
             WarmupSeconds = isDistant ? 8 : 2,
             Finality = Finality ?? Duration.FromMilliseconds(isDistant ? 1_000 : 200),
+            Percentile = Percentile,
             Accounts = Accounts,
+            Values = Values,
+            TransactionSize = TransactionSize,
             Contract = Contract,
             Queries = Queries,
             Retention = Retention,
             Clients = Clients,
             PlanOptions = (Servers is null ? "--machines aws" : "--fix deployment.hosts") + Survived(regions.Count, sites),
+            IsHardwareOpen = Servers is null && Choices is { Cores: null, Memory: null },
         };
     }
 

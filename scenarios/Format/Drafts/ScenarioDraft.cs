@@ -12,6 +12,9 @@ namespace Aurigraph.Scenarios.Drafts;
 /// <param name="Rate">Offered load, transactions per second.</param>
 public sealed record ScenarioDraft(string Name, IReadOnlyList<ContainerDraft> Containers, double Rate)
 {
+    /// <summary>The percentile of finality that is limited unless the user names another.</summary>
+    public const string UsualPercentile = "p95";
+
     /// <summary>The network, as a name from the catalog; null if the settings hold one.</summary>
     public string? Network { get; init; } = "lan-10g";
 
@@ -21,11 +24,23 @@ public sealed record ScenarioDraft(string Name, IReadOnlyList<ContainerDraft> Co
     /// <summary>The options with which <c>plan</c> finds hardware for it; null if none suggest themselves.</summary>
     public string? PlanOptions { get; init; }
 
+    /// <summary>Whether the user has stated no hardware, so that <c>plan</c> is to find it with <see cref="PlanOptions"/>.</summary>
+    public bool IsHardwareOpen { get; init; }
+
+    /// <inheritdoc cref="Needs.Values"/>
+    public StoredValues? Values { get; init; }
+
     /// <summary>The hosts, each as YAML on one line.</summary>
     internal IReadOnlyList<string> Hosts { get; init; } = [];
 
-    /// <summary>The limit of the 95th percentile of finality.</summary>
+    /// <summary>The limit of the <see cref="Percentile"/> of finality.</summary>
     internal Duration Finality { get; init; } = Duration.FromMilliseconds(200);
+
+    /// <inheritdoc cref="Needs.Percentile"/>
+    internal string Percentile { get; init; } = UsualPercentile;
+
+    /// <inheritdoc cref="Needs.TransactionSize"/>
+    internal ByteCount? TransactionSize { get; init; }
 
     /// <inheritdoc cref="Needs.Accounts"/>
     internal long? Accounts { get; init; }
@@ -77,6 +92,8 @@ public sealed record ScenarioDraft(string Name, IReadOnlyList<ContainerDraft> Co
             # All keys:            {ProgramName.Text} schema
 
             """);
+        if (PlanOptions is not null)
+            text.Append($"# Find what it takes:  {ProgramName.Text} plan {file} {PlanOptions} --out designs\n");
         foreach (string remark in Remarks)
             text.Append("# ").Append(CommentText.Of(remark)).Append('\n');
         text.Append(CultureInfo.InvariantCulture, $$"""
@@ -107,15 +124,13 @@ public sealed record ScenarioDraft(string Name, IReadOnlyList<ContainerDraft> Co
         text.Append($"\ncosts: {ReferenceTables.Measured}  # an AMD EPYC; `{ProgramName.Text} calibrate` measures one of yours\n");
         if (Contract is not null)
             text.Append("\nnode: { applyParallelism: 8 }  # the most threads for contracts; a node uses no more than it has cores\n");
-        string mix = Contract is null ? "" : "\n  mix:  # add your other kinds; if many change one account, say so with `hot`"
-            + $"\n    - {{ name: contract, share: 100%, cpu: {Contract}, reads: 0, writes: 2 }}";
         string queries = Queries is null ? "" : FormattableString.Invariant($"\n  queries: {{ perTransaction: {Queries:0.######} }}");
         string submitTo = SubmitTo == NodeRole.Business ? "" : $"\n  submitTo: {SubmitTo.ToString().ToLowerInvariant()}";
         string accounts = Accounts is null ? "" : $"\n  accounts: {{ count: {Accounts} }}";
         text.Append(CultureInfo.InvariantCulture, $$"""
 
-            workload:{{submitTo}}{{accounts}}{{mix}}{{queries}}
-              transactionSize: 250B # without signature
+            workload:{{submitTo}}{{accounts}}{{Mix()}}{{queries}}
+              transactionSize: {{TransactionSize?.ToString() ?? "250B"}} # without signature
               client: { protocol: {{Clients ?? "grpc-batch"}} }  # how your clients submit; http and grpc cost far more at high rates
               stages:
                 - { rate: {{Rate:0.##}}/s, for: rest }
@@ -124,7 +139,7 @@ public sealed record ScenarioDraft(string Name, IReadOnlyList<ContainerDraft> Co
             thresholds:
               - lost == 0
               - committedTps >= {{Rate * 0.95:0.##}}
-              - finality.p95 < {{Finality}}
+              - finality.{{Percentile}} < {{Finality}}
 
             # Try what breaks it: uncomment these lines.
             # faults:
@@ -132,6 +147,22 @@ public sealed record ScenarioDraft(string Name, IReadOnlyList<ContainerDraft> Co
 
             """);
         return text.ToString().ReplaceLineEndings("\n");
+    }
+
+    /// <summary>The keys of the workload that say what a transaction does; empty for plain transfers.</summary>
+    private string Mix()
+    {
+        if (Values is null)
+        {
+            return Contract is null ? "" : "\n  mix:  # add your other kinds; if many change one account, say so with `hot`"
+                + $"\n    - {{ name: contract, share: 100%, cpu: {Contract}, reads: 0, writes: 2 }}";
+        }
+        // Without a size of its own, a transaction grows to carry its value.
+        string size = TransactionSize is null ? "" : $", size: {TransactionSize}";
+        string cpu = Contract is null ? "" : $", cpu: {Contract}";
+        return $"\n  records: {{ existing: {Values.Count} }}  # your values; an account holds only a balance"
+            + "\n  mix:  # add your other kinds; `records` also takes `reads`, `creates` and `deletes`"
+            + $"\n    - {{ name: update, share: 100%{size}{cpu}, writes: 0, records: {{ changes: 1, size: {Values.Size} }} }}";
     }
 
     /// <summary>Small containers get smaller caches; by default, a process needs 0.5 GB before its first transaction.</summary>

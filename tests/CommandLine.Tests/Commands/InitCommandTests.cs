@@ -18,6 +18,54 @@ public sealed class InitCommandTests : IDisposable
         (await _folder.RunAsync("run", "mine.yaml", "--set", "duration=2s")).Exits(0);
     }
 
+    [Theory]
+    [InlineData("records: { changes: 1, size: 1KB }", "--size", "1KB")]
+    [InlineData("records: { existing: 30000000 }", "--values", "30M")]
+    [InlineData("size: 128B, cpu: 20us, writes: 0", "--size", "1KB", "--transaction-size", "128B", "--contract", "20us")]
+    [InlineData("changes: 1, size: 40KB", "--size", "40KB", "--signatures", "ml-dsa-87")]
+    [InlineData("transactionSize: 40KB", "--transaction-size", "40KB", "--signatures", "ml-dsa-87", "--clients", "http")]
+    [InlineData("finality.p99 < 50ms", "--finality", "p99 50ms")]
+    [InlineData("finality.p999 < 50ms", "--finality", "p99.9 < 50 ms")]
+    [InlineData("finality.p95 < 50ms", "--finality", "50 ms")]
+    public async Task An_ordinary_service_can_be_described(string written, params string[] arguments)
+    {
+        (await _folder.RunAsync(["init", .. arguments])).Exits(0);
+
+        Assert.Contains(written, await File.ReadAllTextAsync(_folder["scenario.yaml"]), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task Without_hardware_it_ends_with_a_plan_and_does_not_warn_of_its_own_containers()
+    {
+        CommandOutcome outcome = (await _folder.RunAsync("init", "big.yaml", "--rate", "500K", "--zones", "3", "--values", "30M")).Exits(0);
+
+        Assert.Equal("  aurigraph-sim plan big.yaml --machines aws --survive zone --out designs", outcome.OutputLines[^1]);
+        Assert.Single(outcome.OutputLines, line => line.Contains("aurigraph-sim", StringComparison.Ordinal));
+        Assert.Contains("An account holds only a balance of 8 bytes.", outcome.OutputLines);
+        Assert.DoesNotContain("warning", outcome.Output, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task Its_next_command_orders_machines_for_a_service_with_values_in_three_zones()
+    {
+        CommandOutcome written =
+            (await _folder.RunAsync("init", "--rate", "12K", "--values", "30M", "--zones", "3", "--finality", "p99 50ms")).Exits(0);
+        string[] next = written.OutputLines[^1].Trim().Split(' ')[1..];
+
+        CommandOutcome ordered = (await _folder.RunAsync([.. next, "--no-verify"])).Exits(0);
+
+        Assert.StartsWith("For 12,000 TPS that survive the loss of a zone, order 3 ", ordered.Output, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task With_hardware_it_warns_of_too_few_cores_and_ends_with_a_run()
+    {
+        CommandOutcome outcome = (await _folder.RunAsync("init", "big.yaml", "--rate", "500K", "--cores", "1")).Exits(0);
+
+        Assert.Contains("warning crypto.more-than-cores", outcome.Output, StringComparison.Ordinal);
+        Assert.Equal("  aurigraph-sim run big.yaml", outcome.OutputLines[^1]);
+    }
+
     [Fact]
     public async Task A_compose_file_gives_the_containers()
     {
@@ -68,6 +116,11 @@ public sealed class InitCommandTests : IDisposable
     [Theory]
     [InlineData("--validators 0: a whole number above 0, up to 1000, was expected.", "--validators", "0")]
     [InlineData("--cores x: a number above 0, up to 4096, was expected.", "--cores", "x")]
+    [InlineData("--size 500: a size with its unit, from 1B to 40KB, was expected.", "--size", "500")]
+    [InlineData("--transaction-size 8B: a size with its unit, from 128B to 40KB, was expected.", "--transaction-size", "8B")]
+    [InlineData("a percentile (p50, p90, p95, p99, p999) and a time", "--finality", "p98 50ms")]
+    [InlineData("a percentile (p50, p90, p95, p99, p999) and a time", "--finality", "p99")]
+    [InlineData("--values does not go with --compose", "--values", "1M", "--compose", "gone.yml")]
     [InlineData("gone.yml: there is no such file", "--compose", "gone.yml")]
     [InlineData("add --compose", "--profile", "big")]
     [InlineData("lan-11g", "--network", "lan-11g")]
