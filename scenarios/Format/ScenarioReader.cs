@@ -70,9 +70,15 @@ public static class ScenarioReader
     /// <param name="overrides">Overrides of the form <c>path=value</c>.</param>
     public static ScenarioReading ReadClosedFile(string path, IReadOnlyList<string> overrides) =>
         PartFiles.ReadFile(path, out string? error) is { } text
-            ? ReadText(text, new SourceFile(Path.GetFileName(path), null),
-                (node, context) => Overridden(node, overrides, context), Catalog.BuiltIn, isClosed: true)
-            : Failed([new ScenarioError(path, 0, 0, "", error!)]);
+            ? ReadClosedText(text, path, overrides) : Failed([new ScenarioError(path, 0, 0, "", error!)]);
+
+    /// <summary>Reads a text that must not refer to files, with overrides that must not either.</summary>
+    /// <param name="text">The scenario.</param>
+    /// <param name="path">Error messages show the last part of this path.</param>
+    /// <param name="overrides">Overrides of the form <c>path=value</c>.</param>
+    public static ScenarioReading ReadClosedText(string text, string path, IReadOnlyList<string> overrides) =>
+        ReadText(text, new SourceFile(Path.GetFileName(path), null),
+            (node, context) => Overridden(node, overrides, context), Catalog.BuiltIn, isClosed: true);
 
     private static ScenarioReading ReadText(
         string text, SourceFile file, Func<SourceNode, ReadContext, SourceNode> change, Catalog catalog, bool isClosed = false)
@@ -110,6 +116,7 @@ public static class ScenarioReader
             ResolvedYaml = Written(root),
             ChaosYaml = resolved.WithChaos is { } withChaos ? Written(withChaos) : null,
             OwnYaml = SourceText.Write(Capsule.Open((MappingNode)root.Node)),
+            IsClosed = isClosed,
             Draws = new ScenarioDraws(node, inputs, context.Parts),
         };
     }

@@ -38,6 +38,9 @@ public sealed record ScenarioReading
     /// <summary>Whether the scenario sets no key of connections in <c>live</c>, so that a run may choose the ports.</summary>
     public bool LeavesPortsOpen { get; init; } = true;
 
+    /// <summary>Whether references to files were errors. Whoever changes such a scenario must read the result in the same way.</summary>
+    public bool IsClosed { get; init; }
+
     /// <summary>Draws variants of the scenario. Its uncertain inputs are values with a range or a list, and costs with an uncertainty.
     /// Null if there are errors.</summary>
     public IScenarioDraws? Draws { get; init; }

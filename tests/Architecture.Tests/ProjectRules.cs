@@ -62,7 +62,7 @@ internal static class ProjectRules
         [Studies] = new(false, [Calibration], []),
         [Fuzzing] = new(false, [Conformance, Runs], []),
         [Rollout] = new(false, [Testbed], ["YamlDotNet"]),
-        [History] = new(false, [Runs], ["Microsoft.AspNetCore.OpenApi", "Microsoft.Data.Sqlite", "Npgsql"]),
+        [History] = new(false, [Studies], ["Microsoft.AspNetCore.OpenApi", "Microsoft.Data.Sqlite", "Npgsql"]),
         ["engine/Testing"] = new(false, [Simulation, "reports", Format],
         [
             "Akka", "Blake3", "Blake3.Native", "CsvHelper", "MathNet.Numerics", "Microsoft.Extensions.FileSystemGlobbing", "xunit",

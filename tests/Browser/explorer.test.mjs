@@ -24,6 +24,7 @@ test("Two results are chosen from the filtered list and compared", async () => {
 test("A key is changed and the scenario is simulated with live charts", async () => {
   const page = await open();
   await page.getByRole("link", { name: "simulate" }).click();
+  await page.getByText("Scenario keys, and a single run").click();
   await page.getByLabel("duration", { exact: true }).fill("2s");
   await page.getByRole("button", { name: "Simulate" }).click();
 
@@ -36,6 +37,7 @@ test("A key is changed and the scenario is simulated with live charts", async ()
 test("A value that cannot be is explained where the run would start", async () => {
   const page = await open();
   await page.getByRole("link", { name: "simulate" }).click();
+  await page.getByText("Scenario keys, and a single run").click();
   await page.getByLabel("duration", { exact: true }).fill("soon");
   await page.getByRole("button", { name: "Simulate" }).click();
 

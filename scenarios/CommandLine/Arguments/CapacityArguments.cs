@@ -3,6 +3,7 @@ using System.CommandLine.Parsing;
 using Aurigraph.Capacity.Search;
 using Aurigraph.Experiment;
 using Aurigraph.Scenarios;
+using Aurigraph.Studies.Capacity;
 using Aurigraph.Studies.Capacity.Questions;
 using Aurigraph.Units;
 
@@ -11,7 +12,6 @@ namespace Aurigraph.CommandLine.Arguments;
 /// <summary>Declares and reads the options of <c>capacity</c>.</summary>
 internal sealed class CapacityArguments
 {
-    private const int DefaultSeeds = 5;
     private const int QuestionsMax = 50;
 
     private readonly Option<string> _slo = new("--slo")
@@ -45,8 +45,8 @@ internal sealed class CapacityArguments
     private readonly Option<string> _seeds = new("--seeds")
     {
         Description = $"Searches for the highest load with this many seeds, from 1 to {CapacitySettings.SeedsMax}, and simulates the " +
-            $"same number of random samples of the uncertain inputs. By default there are {DefaultSeeds} seeds, and only the first gets " +
-            "a full search.",
+            $"same number of random samples of the uncertain inputs. By default there are {StudyRequest.SeedsDefault} seeds, and " +
+            "only the first gets a full search.",
         HelpName = "N",
     };
 
@@ -121,7 +121,7 @@ internal sealed class CapacityArguments
                 reading.Add(_require, error);
         }
         IReadOnlyList<Threshold> conditions = Conditions(reading);
-        int seeds = reading.Count(_seeds, CapacitySettings.SeedsMax, DefaultSeeds);
+        int seeds = reading.Count(_seeds, CapacitySettings.SeedsMax, StudyRequest.SeedsDefault);
         settings = new CapacitySettings(conditions, seeds)
         {
             Fixed = [.. Texts(command, _fix).SelectMany(keys => keys.Split(',', StringSplitOptions.TrimEntries))],

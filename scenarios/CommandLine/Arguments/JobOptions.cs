@@ -1,6 +1,7 @@
 using System.CommandLine;
 using Aurigraph.CommandLine.Execution;
 using Aurigraph.CommandLine.Output;
+using Aurigraph.Runs.Jobs;
 using Aurigraph.Testbed.Workers;
 using Aurigraph.Units;
 
@@ -59,7 +60,7 @@ internal sealed class JobOptions
         var display = new ProgressDisplay();
         bool isCluster = reading.Flag(_cluster);
         return new JobPlace(Slots(reading, _jobs),
-            reading.Text(_cache) ?? (isCluster || alwaysCaches ? Path.Combine(results, JobPlace.CacheName) : null),
+            reading.Text(_cache) ?? (isCluster || alwaysCaches ? Path.Combine(results, CachingRunner.FolderName) : null),
             ClusterAddress.Read(_listen.Name, reading.Text(_listen) ?? ClusterAddress.Default),
             isCluster ? _member.Read(reading, display) : null, display);
     }

@@ -18,6 +18,7 @@ using Aurigraph.Runs;
 using Aurigraph.Runs.Progress;
 using Aurigraph.Studies.Accuracy;
 using Aurigraph.Studies.Capacity;
+using Aurigraph.Studies.Capacity.Questions;
 using Aurigraph.Studies.Confirming;
 using Aurigraph.Units;
 
@@ -102,6 +103,7 @@ internal static class CapacityCommand
             CapacityReport.Write(study, folder,
                 CapacityReportOptions.Default with { Date = DateOnly.FromDateTime(DateTime.Now), CostTable = CostTableOf(study),
                 MachineFactors = MachineOf(study), Live = live });
+            StudyTerms.Save(study, order.Settings, scenarios, folder);
             // Estimates alone are not judged, and a history has nothing to compare them with.
             if (study.Scenarios.Count == 0)
                 return ExitCode.Cancelled;

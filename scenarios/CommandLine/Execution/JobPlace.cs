@@ -16,16 +16,13 @@ namespace Aurigraph.CommandLine.Execution;
 /// <param name="Display">Shows both the progress and the workers that come and go.</param>
 internal sealed record JobPlace(int Slots, string? Cache, IPEndPoint Listen, ClusterSettings? Cluster, ProgressDisplay Display)
 {
-    /// <summary>The name of the cache among the results.</summary>
-    public const string CacheName = ".jobs";
-
     /// <summary>Adds a cache beside the folder of a report, unless one was chosen. Where none can be written, the work goes on without
     /// it.</summary>
     public JobPlace CachingBeside(string folder)
     {
         if (Cache is not null)
             return this;
-        string beside = Path.GetRelativePath(".", Path.GetFullPath(Path.Combine(folder, "..", CacheName)));
+        string beside = Path.GetRelativePath(".", Path.GetFullPath(Path.Combine(folder, "..", CachingRunner.FolderName)));
         try
         {
             AtomicFile.EnsureWritable(Path.Combine(Directory.CreateDirectory(beside).FullName, "result"));

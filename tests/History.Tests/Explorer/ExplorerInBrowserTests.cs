@@ -9,6 +9,7 @@ public sealed class ExplorerInBrowserTests(ExplorerFixture explorer) : IClassFix
     [RequiresTheory(typeof(BrowserScript))]
     [InlineData("/")]
     [InlineData("/new")]
+    [InlineData("/new#more")]
     [InlineData("/compare?run=one&run=two")]
     public void No_text_touches_another_or_is_cut_off_at_any_width_in_either_colour(string page) =>
         BrowserScript.Run("layout.test.mjs", new Uri(explorer.Client.BaseAddress!, page));

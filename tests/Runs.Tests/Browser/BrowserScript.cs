@@ -13,11 +13,12 @@ internal static class BrowserScript
     /// <summary>Why the scripts cannot run here; null if they can.</summary>
     public static string? Obstacle => Missing.Value;
 
-    /// <summary>Runs a script for a page, and fails with its output if one of its tests fails.</summary>
-    public static void Run(string script, Uri page)
+    /// <summary>Runs a script for a page, and fails with its output if one of its tests fails. The script gets the variables in its
+    /// environment.</summary>
+    public static void Run(string script, Uri page, params (string Name, string Value)[] variables)
     {
         (int code, string output) = Execute("node", ["--test", "--test-reporter=spec", script],
-            ("BROWSER_PROGRAM", ProgramOnPath.Chromium!), ("PAGE_ADDRESS", page.AbsoluteUri));
+            [("BROWSER_PROGRAM", ProgramOnPath.Chromium!), ("PAGE_ADDRESS", page.AbsoluteUri), .. variables]);
         Assert.True(code == 0, output);
     }
 

@@ -2,6 +2,7 @@ using System.Net;
 using System.Net.Sockets;
 using Aurigraph.History.Explorer.Access;
 using Aurigraph.History.Explorer.Pages;
+using Aurigraph.History.Explorer.Questions;
 using Aurigraph.History.Explorer.Results;
 using Aurigraph.History.Explorer.Runs;
 using Microsoft.AspNetCore.Builder;
@@ -14,8 +15,8 @@ using Microsoft.Extensions.Hosting;
 
 namespace Aurigraph.History.Explorer;
 
-/// <summary>Serves the results in a folder to a browser: a list, the reports, comparisons of several runs, and a form that changes a
-/// scenario and simulates it.</summary>
+/// <summary>Serves the results in a folder to a browser: a list, the reports, comparisons of several runs, and a form that asks
+/// what a changed scenario sustains, or simulates it once.</summary>
 /// <remarks>It reads no file outside the folder and sends no secrets, but whoever can reach it can use this machine for simulations. So it
 /// listens on loopback by default, and answers only requests for its own names and from its own pages.</remarks>
 public sealed class ExplorerServer : IAsyncDisposable
@@ -24,10 +25,11 @@ public sealed class ExplorerServer : IAsyncDisposable
 
     private readonly WebApplication _server;
     private readonly RunQueue _queue;
+    private readonly QuestionQueue _questions;
 
-    private ExplorerServer(WebApplication server, RunQueue queue)
+    private ExplorerServer(WebApplication server, RunQueue queue, QuestionQueue questions)
     {
-        (_server, _queue) = (server, queue);
+        (_server, _queue, _questions) = (server, queue, questions);
         Address = new Uri(server.Urls.Single());
     }
 
@@ -42,30 +44,33 @@ public sealed class ExplorerServer : IAsyncDisposable
     {
         ArgumentNullException.ThrowIfNull(settings);
         var queue = new RunQueue(settings.Folder);
-        WebApplication server = Build(settings, queue);
+        var questions = new QuestionQueue();
+        WebApplication server = Build(settings, queue, questions);
         try
         {
             await server.StartAsync(cancellation).ConfigureAwait(false);
-            return new ExplorerServer(server, queue);
+            return new ExplorerServer(server, queue, questions);
         }
         catch (Exception problem)
         {
             await server.DisposeAsync().ConfigureAwait(false);
             await queue.DisposeAsync().ConfigureAwait(false);
+            await questions.DisposeAsync().ConfigureAwait(false);
             throw WhyUnavailable(problem) is { } cause
                 ? new ExplorerException($"{new IPEndPoint(settings.Address, settings.Port)}: {cause}", problem) : problem;
         }
     }
 
-    /// <summary>Stops the simulation in progress and closes the port.</summary>
+    /// <summary>Stops the simulations in progress and closes the port.</summary>
     public async ValueTask DisposeAsync()
     {
         await _queue.DisposeAsync().ConfigureAwait(false);
+        await _questions.DisposeAsync().ConfigureAwait(false);
         await _server.StopAsync().ConfigureAwait(false);
         await _server.DisposeAsync().ConfigureAwait(false);
     }
 
-    private static WebApplication Build(ExplorerSettings settings, RunQueue queue)
+    private static WebApplication Build(ExplorerSettings settings, RunQueue queue, QuestionQueue questions)
     {
         // The default root is the current folder, which need not exist. No file is served from it.
         WebApplicationBuilder builder = WebApplication.CreateEmptyBuilder(
@@ -85,6 +90,7 @@ public sealed class ExplorerServer : IAsyncDisposable
         var index = new ResultIndex(settings.Folder);
         ResultEndpoints.Map(server, index);
         RunEndpoints.Map(server, new ScenarioSource(index), queue, new LiveRuns(settings.Folder));
+        QuestionEndpoints.Map(server, new QuestionSource(settings.Folder, index), questions);
         return server;
     }
 

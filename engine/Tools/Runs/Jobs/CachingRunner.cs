@@ -8,6 +8,9 @@ namespace Aurigraph.Runs.Jobs;
 /// where it stopped. Several processes may share the folder: files are replaced atomically.</summary>
 public sealed class CachingRunner : IJobRunner
 {
+    /// <summary>The name of the cache among the results.</summary>
+    public const string FolderName = ".jobs";
+
     private readonly Lock _writing = new();
     private readonly IJobRunner _inner;
     private readonly string _folder;

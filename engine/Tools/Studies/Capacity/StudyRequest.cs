@@ -12,6 +12,9 @@ namespace Aurigraph.Studies.Capacity;
 public sealed record StudyRequest(IReadOnlyList<string> Files, IReadOnlyList<string> Overrides, CapacitySettings Settings,
     string? ServiceLevel)
 {
+    /// <summary>The number of seeds unless the user names one.</summary>
+    public const int SeedsDefault = 5;
+
     /// <summary>Questions about the subject of the study; none has an error.</summary>
     public IReadOnlyList<Question> Questions { get; init; } = [];
 

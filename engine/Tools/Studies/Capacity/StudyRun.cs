@@ -57,7 +57,7 @@ public sealed class StudyRun
     }
 
     /// <summary>The lowest ceiling; null if nothing limits the rate, or if clients wait for answers and so have none.</summary>
-    private static EarlyKnee? Calculated(ExperimentDefinition scenario) =>
+    internal static EarlyKnee? Calculated(ExperimentDefinition scenario) =>
         scenario.Workload.Closed is null && CeilingLadder.Of(scenario) is [var lowest, ..] && double.IsFinite(lowest.Tps)
             ? new EarlyKnee(scenario.Name, lowest.Tps / TracePeak.Factor(scenario.Workload), KneeBasis.Calculated) : null;
 

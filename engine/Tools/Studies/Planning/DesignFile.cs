@@ -83,9 +83,14 @@ internal static class DesignFile
         return [.. faults, .. addresses];
     }
 
-    /// <summary>Reads the user's scenario with more settings. The result may have errors.</summary>
-    public static ScenarioReading Read(LoadedScenario scenario, IReadOnlyList<string> settings) =>
-        ScenarioReader.ReadText(Portable(scenario.Reading, scenario.File), scenario.File, settings);
+    /// <summary>Reads the user's scenario with more settings. The result may have errors. If the scenario was not allowed to refer to
+    /// files, the settings are not either.</summary>
+    public static ScenarioReading Read(LoadedScenario scenario, IReadOnlyList<string> settings)
+    {
+        string text = Portable(scenario.Reading, scenario.File);
+        return scenario.Reading.IsClosed
+            ? ScenarioReader.ReadClosedText(text, scenario.File, settings) : ScenarioReader.ReadText(text, scenario.File, settings);
+    }
 
     private static IEnumerable<string> Nominal(LoadedScenario scenario, Func<string, bool> isDecided) =>
         scenario.Reading.Draws!.Inputs.Where(input => isDecided(input.Path)).Select(input => $"{input.Path}={input.Nominal}");

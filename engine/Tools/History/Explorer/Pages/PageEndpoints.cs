@@ -20,8 +20,9 @@ internal static class PageEndpoints
 
     private static readonly (Assembly Assembly, string Resource)[] Assets =
     [
-        (Reports, "page.css"), (Reports, "uPlot.min.css"), (Reports, "uPlot.iife.min.js"),
+        (Reports, "page.css"), (Reports, "capacity.css"), (Reports, "uPlot.min.css"), (Reports, "uPlot.iife.min.js"),
         (Own, "explorer.css"), (Own, "explorer.js"), (Own, "list.js"), (Own, "compare.js"), (Own, "new.js"),
+        (Own, "keys.js"), (Own, "answers.js"),
         (Own, "watch.js"), (Reports, "Inter-Regular.woff2"), (Reports, "Inter-Medium.woff2"), (Reports, "Inter-SemiBold.woff2"),
     ];
 

@@ -22,6 +22,11 @@ export async function ask(path, options) {
   return content;
 }
 
+export const post = (path, content) =>
+  ask(path, { method: "POST", headers: { "content-type": "application/json" }, body: JSON.stringify(content) });
+
+export const encodePath = path => path.split("/").map(encodeURIComponent).join("/");
+
 export function element(name, content, attributes = {}) {
   const created = document.createElement(name);
   for (const [key, value] of Object.entries(attributes))

@@ -1,6 +1,11 @@
-import { ask, element, milliseconds, short } from "/assets/explorer.js";
+import { ask, element, encodePath, milliseconds, short } from "/assets/explorer.js";
 
-const [results, runs] = await Promise.all([ask("/api/results"), ask("/api/runs")]);
+const [listed, runs] = await Promise.all([ask("/api/results"), ask("/api/runs")]);
+// A study has its planned and its highest sustained load in the columns of the offered and the committed load.
+const results = listed.map(result => !result.study ? result : {
+  ...result, offeredTps: result.study.plannedTps || null, committedTps: result.study.sustainedTps, finalityP95: result.study.finalityP95,
+  cause: result.study.verdict,
+});
 const tags = new Map(Object.entries(await ask("/api/tags").catch(problem => {
   document.querySelector("#active").append(element("li", `Tags are not shown. ${problem.message}`, { class: "fail" }));
   return {};
@@ -14,7 +19,14 @@ const body = document.querySelector("#results tbody"), filter = document.querySe
 const chosen = new Set(), rowsMax = 500;
 let [key, falling] = ["written", true];
 
+const goodVerdicts = ["holds", "sustains its plan", "no planned load"];
+
 function verdict(result) {
+  if (result.study && !result.partial) {
+    const { plannedTps, sustainedTps } = result.study;
+    return sustainedTps === 0 ? "sustains no load" : plannedTps === 0 ? "no planned load"
+      : sustainedTps >= plannedTps ? "sustains its plan" : "misses its plan";
+  }
   if (result.kind !== "run")
     return result.partial ? "stopped early" : "";
   if (result.violations > 0)
@@ -38,14 +50,19 @@ function row(result) {
     compare.disabled = chosen.size < 2;
   });
   const name = result.report
-    ? element("a", result.scenario, { href: `/files/${result.report.split("/").map(encodeURIComponent).join("/")}` }) : result.scenario;
+    ? element("a", result.scenario, { href: `/files/${encodePath(result.report)}` }) : result.scenario;
+  const question = result.study && result.scenarioFile ? [element("a", "Ask what if",
+    { class: "ask", href: `/new?${new URLSearchParams({ scenario: result.scenarioFile })}` })] : [];
+  const isOneOfSeveral = result.study && result.study.scenario !== result.scenario;
+  const owner = isOneOfSeveral ? [element("div", result.study.scenario, { class: "muted" })] : [];
   const detail = result.id === result.scenario ? [] : [element("div", result.id, { class: "muted" })];
   const labels = tagsOf(result).flatMap(tag => [" ", element("span", tag, { class: "tag" })]);
   const cause = result.cause && !result.partial ? [element("div", result.cause, { class: "muted cause wide" })] : [];
   return element("tr", [
-    element("td", box), element("th", [name, ...labels, ...detail]),
-    element("td", [verdict(result), ...cause], { class: verdict(result) === "holds" ? "muted" : "fail" }),
-    element("td", short(result.offeredTps), { class: "num wide" }), element("td", short(result.committedTps), { class: "num" }),
+    element("td", box), element("th", [name, ...labels, ...detail, ...question]),
+    element("td", [verdict(result), ...cause], { class: goodVerdicts.includes(verdict(result)) ? "muted" : "fail" }),
+    element("td", short(result.offeredTps), { class: "num wide" }),
+    element("td", [short(result.committedTps), ...owner], { class: "num" }),
     element("td", `${result.isFinalityAtLeast ? "≥ " : ""}${milliseconds(result.finalityP95)}`, { class: "num" }),
     element("td", result.mode ?? result.kind, { class: "wide" }), element("td", result.version, { class: "more" }),
     element("td", new Date(result.written).toLocaleString("en-GB", { dateStyle: "medium", timeStyle: "short" }), { class: "date wide" }),

@@ -18,6 +18,12 @@ internal sealed record ListedResult(string Id, string Kind, string Scenario, Dat
     /// <summary>Whether the run or study was stopped early.</summary>
     public bool Partial { get; init; }
 
+    /// <summary>Path of its scenario below <c>/files/</c>; null if it kept none.</summary>
+    public string? ScenarioFile { get; init; }
+
+    /// <summary>What a capacity study found; null for other results, and for a study that finished no scenario.</summary>
+    public StudyFinding? Study { get; init; }
+
     /// <summary>Offered load in the measurement window, transactions per second.</summary>
     public double? OfferedTps { get; init; }
 

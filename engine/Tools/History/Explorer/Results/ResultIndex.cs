@@ -2,6 +2,7 @@ using System.Collections.Concurrent;
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using Aurigraph.Reports.Judgement;
+using Aurigraph.Studies.Capacity.Questions;
 using Aurigraph.Units;
 
 namespace Aurigraph.History.Explorer.Results;
@@ -10,6 +11,9 @@ namespace Aurigraph.History.Explorer.Results;
 /// <param name="folder">The folder. It must exist.</param>
 internal sealed class ResultIndex(string folder)
 {
+    /// <summary>The name of the file in which a run or a study keeps its scenario.</summary>
+    public const string ScenarioName = StudyTerms.ScenarioFileName;
+
     private const int DepthMax = 4;
     private const int ResultsMax = 20_000;
     private const long DocumentBytesMax = 100_000_000;
@@ -28,7 +32,7 @@ internal sealed class ResultIndex(string folder)
 
     /// <summary>Lists the results, the newest first. Files that are no results are left out.</summary>
     public IReadOnlyList<ListedResult> List() =>
-        [.. Find(_root, 0).Take(ResultsMax).Select(Read).OfType<ListedResult>().OrderByDescending(r => r.Written)];
+        [.. Find(_root, 0).Take(ResultsMax).Select(Read).OfType<ListedResult>().Select(WithScenario).OrderByDescending(r => r.Written)];
 
     /// <summary>Returns the full path of a file in the folder. Null if there is none, or if the path leads outside or through
     /// links. Empty files count as missing, because pipes and devices look like them.</summary>
@@ -80,6 +84,13 @@ internal sealed class ResultIndex(string folder)
             yield return found;
     }
 
+    /// <summary>A study adds its scenario a moment after its report, so this is not remembered with the figures.</summary>
+    private ListedResult WithScenario(ListedResult result)
+    {
+        string path = result.Id == "." ? ScenarioName : $"{result.Id}/{ScenarioName}";
+        return result.Kind == "sweep" || Locate(path) is null ? result : result with { ScenarioFile = path };
+    }
+
     private ListedResult? Read(string path)
     {
         if (_read.Count > 2 * ResultsMax)
@@ -113,7 +124,11 @@ internal sealed class ResultIndex(string folder)
         if (root.TryGetProperty("scenarios", out JsonElement scenarios))
         {
             string names = string.Join(", ", scenarios.EnumerateArray().Concat(Items(root, "unfinished")).Select(s => Text(s, "scenario")));
-            return new ListedResult(id, "capacity", names, written, version, reportPath) { Partial = isPartial };
+            return new ListedResult(id, "capacity", names, written, version, reportPath)
+            {
+                Partial = isPartial,
+                Study = StudyFinding.Of(JsonObject.Create(root)!),
+            };
         }
         JsonElement throughput = root.GetProperty("throughput"), finality = root.GetProperty("finality");
         var shortfall = Shortfall.Of(JsonObject.Create(root)!);

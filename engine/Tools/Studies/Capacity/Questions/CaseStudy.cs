@@ -31,7 +31,7 @@ internal sealed class CaseStudy(LoadedScenario scenario, ScenarioCapacity found,
     /// <param name="cancellation">Cancels the simulations.</param>
     public Task<StudyCase[]> FindAsync(IReadOnlyList<Question> questions, Action<StudyCase> announce, CancellationToken cancellation)
     {
-        LoadedScenario? tuned = found.Tuned is { } best ? DesignFile.Changed(scenario, best.Changes) : null;
+        LoadedScenario? tuned = WithBestSettings();
         IEnumerable<CaseVariant> asked = questions.Select(question => CaseVariant.Of(question.Text, question, scenario, tuned));
         IEnumerable<CaseVariant> usual = found is { Knee: null, Tuned: null } ? []
             : CaseVariant.Usual(scenario, tuned, found.Tuned, questions);
@@ -42,12 +42,24 @@ internal sealed class CaseStudy(LoadedScenario scenario, ScenarioCapacity found,
             bool isAsked = index < questions.Count;
             if (!isAsked && !settings.IsThorough)
                 return variant.Marked(Calculated(variant));
-            string name = FormattableString.Invariant($"what-if-{index + 1}");
-            StudyCase row = await SimulatedAsync(variant, name, cancellation).ConfigureAwait(false) with { IsAsked = isAsked };
+            StudyCase row = await SimulatedAsync(variant, NameOf(index), cancellation).ConfigureAwait(false) with { IsAsked = isAsked };
             announce(row);
             return variant.Marked(row);
         }
     }
+
+    /// <summary>The row that <see cref="FindAsync"/> gives to its first question, without the work for the usual cases.</summary>
+    /// <param name="question">A question without errors.</param>
+    /// <param name="cancellation">Cancels the simulations.</param>
+    public async Task<StudyCase> AskAsync(Question question, CancellationToken cancellation)
+    {
+        var variant = CaseVariant.Of(question.Text, question, scenario, WithBestSettings());
+        return await SimulatedAsync(variant, NameOf(0), cancellation).ConfigureAwait(false) with { IsAsked = true };
+    }
+
+    private static string NameOf(int index) => FormattableString.Invariant($"what-if-{index + 1}");
+
+    private LoadedScenario? WithBestSettings() => found.Tuned is { } best ? DesignFile.Changed(scenario, best.Changes) : null;
 
     private StudyCase Calculated(CaseVariant variant) => new(variant.Change,
         Scaled(found.Experiment, found.Knee?.Mid, variant.Written),

@@ -8,9 +8,12 @@ namespace Aurigraph.Studies.Capacity.Questions;
 /// <param name="Text">The changes, separated by commas, such as <c>disk=nvme,clients=http</c>. They apply in that order.</param>
 public sealed record Question(string Text)
 {
+    /// <summary>Whether the asker must not learn which files this machine has.</summary>
+    internal bool IsClosed { get; init; }
+
     /// <summary>Why the text is no question, with a remedy; null if it is one.</summary>
     public string? Error => Changes()
-        .Select(change => change is [{ Length: > 0 } word, { Length: > 0 } value] ? QuestionWords.Error(word, value)
+        .Select(change => change is [{ Length: > 0 } word, { Length: > 0 } value] ? QuestionWords.Error(word, value, IsClosed)
             : "a word and a value were expected, for example disk=nvme, or disk=nvme,clients=http")
         .FirstOrDefault(error => error is not null);
 

@@ -44,6 +44,9 @@ internal static class QuestionWords
 
     private delegate IEnumerable<string> Translation(LoadedScenario scenario, string value);
 
+    /// <summary>The values of the word <c>store</c>.</summary>
+    public static IReadOnlyList<string> StoreNames => Stores.Keys;
+
     /// <summary>Whether a word is a scenario key, and none of the short ones.</summary>
     public static bool IsKey(string word) => !Words.ContainsKey(word);
 
@@ -53,11 +56,14 @@ internal static class QuestionWords
         IsKey(word) ? [$"{Everywhere(scenario, word)}={value}"] : [.. Words[word](scenario, value)];
 
     /// <summary>Why a change has no meaning for any scenario, with a remedy; null if it has one.</summary>
-    public static string? Error(string word, string value) => word switch
+    /// <param name="word">A short word, or a scenario key.</param>
+    /// <param name="value">Its value; not empty.</param>
+    /// <param name="isClosed">Whether the value must not name a file.</param>
+    public static string? Error(string word, string value, bool isClosed) => word switch
     {
         "disk" => Unknown(value, [.. NamedDisk.All.Select(disk => disk.Name)]),
-        "processor" => File.Exists(value) ? null : Unknown(value, Catalog.BuiltIn.Parts("costs")),
-        "store" => Unknown(value, [.. Stores.Keys]),
+        "processor" => !isClosed && File.Exists(value) ? null : Unknown(value, Catalog.BuiltIn.Parts("costs")),
+        "store" => Unknown(value, StoreNames),
         "regions" => NoNumber(value, NetworkWords.RegionsMax),
         "validators" or "validator-nodes" or "business" => NoNumber(value, CountMax),
         "rate" or "workload.stages" => "the study searches for the rate; set the planned load with --set",
