@@ -53,6 +53,7 @@ public sealed record CaseAnswer(
     private static ScenarioCapacity AsScenario(ScenarioCapacity subject, ScenarioCapacity written, StudyCase row) => written with
     {
         Experiment = written.Experiment with { Name = "what-if" },
+        Probes = [.. written.Probes.Concat(AtUsualLoad(written)).OrderBy(probe => probe.Rate)],
         Tuned = subject.Tuned is { } settings && row is { BestTps: > 0 and double tps, Best: { AtKnee: { } atKnee } best }
             ? new(settings.Changes, best.Ceilings.Min(ceiling => ceiling.Tps), tps)
             {
@@ -62,6 +63,15 @@ public sealed record CaseAnswer(
             }
             : null,
     };
+
+    /// <summary>A case has few probes below its knee. Without this run, its curve would miss the finality that the answer states.</summary>
+    private static Probe[] AtUsualLoad(ScenarioCapacity design)
+    {
+        if (design.AtSeventyPercent is not { Rate: var rate, Result: var run })
+            return [];
+        double seconds = design.Experiment.Duration.Seconds;
+        return [new Probe(rate, design.Experiment.Seed, seconds, run.Throughput.CommittedTps, run.Finality, IsSustained: true, Reason: "")];
+    }
 }
 
 /// <summary>A chart of a report, drawn for a narrow column. It needs the style sheets page.css and capacity.css.</summary>
