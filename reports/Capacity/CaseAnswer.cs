@@ -1,7 +1,10 @@
 using System.Text.Json.Nodes;
 using Aurigraph.Capacity.Study;
 using Aurigraph.Reports.Capacity.Document;
+using Aurigraph.Reports.Capacity.Page;
 using Aurigraph.Reports.Capacity.Wording;
+using Aurigraph.Reports.Charts;
+using Aurigraph.Reports.Maps;
 using Aurigraph.Units;
 
 namespace Aurigraph.Reports.Capacity;
@@ -13,13 +16,11 @@ namespace Aurigraph.Reports.Capacity;
 /// <param name="Finality">The 95th percentile of finality at 70 % of the load, with its unit; a dash without a load.</param>
 /// <param name="Memory">The memory of the fullest container at that load, against its limit; a dash without a load.</param>
 /// <param name="Figures">The entry that the question has under <c>cases</c> in capacity.json.</param>
-/// <param name="Charts">Throughput, finality and memory, with and without the change; empty if the change was not judged.</param>
+/// <param name="Charts">Throughput, finality and memory, with and without the change, and the map with it; empty if the change was not
+/// judged.</param>
 public sealed record CaseAnswer(
     string Sentence, string Load, string BestLoad, string Finality, string Memory, JsonObject Figures, IReadOnlyList<DrawnChart> Charts)
 {
-    /// <summary>The charts of a report begin with those of its first screen.</summary>
-    private const int FirstScreenCharts = 3;
-
     /// <summary>Describes a simulated case.</summary>
     /// <param name="study">A finished study of one scenario.</param>
     /// <param name="row">A case of that scenario.</param>
@@ -42,11 +43,15 @@ public sealed record CaseAnswer(
         // The usual cases and the steps belong to the unchanged scenario, and a chart must not take them for those of the answer.
         CapacityStudy compared = !row.IsAsked ? study
             : study with { Scenarios = [study.Subject!, AsScenario(study.Subject!, written, row)], Cases = [], Steps = [] };
-        return
+        // With a recommended design, the charts of finality and memory would show that one in place of the answer.
+        CapacityStudy asPlanned = compared with { Scenarios = [.. compared.Scenarios.Select(s => s with { Tuned = null })], Steps = [] };
+        var plain = StudyView.Of(asPlanned, CapacityReportOptions.Default);
+        Chart[] charts =
         [
-            .. CapacityCharts.Of(StudyView.Of(compared, CapacityReportOptions.Default)).Take(FirstScreenCharts)
-                .Select(named => new DrawnChart(named.Chart.Finding, named.Chart.Drawn, named.Chart.Draw(true).ToString())),
+            ThroughputBars.Of(StudyView.Of(compared, CapacityReportOptions.Default)), LoadFinalityDrawing.Of(plain), MemoryUse.Of(plain),
+            DeploymentMap.Of(written.Experiment, written.AtKnee?.Result, "What the nodes share, and what is full"),
         ];
+        return [.. charts.Select(chart => new DrawnChart(chart.Finding, chart.Drawn, chart.Draw(true).ToString()))];
     }
 
     /// <summary>A case keeps the best settings of its scenario, but has its own figures with them.</summary>

@@ -6,7 +6,7 @@ namespace Aurigraph.Reports.Page;
 /// <summary>Builds text for a page. Text from a scenario or a result is untrusted until it is escaped with <see cref="Escape"/>.</summary>
 internal static partial class Html
 {
-    private static readonly string[] Units = ["%", "us", "ms", "s", "min", "B", "KB", "MB", "GB", "TPS"];
+    private static readonly string[] Units = ["%", "us", "ms", "s", "min", "B", "KB", "MB", "GB", "MB/s", "GB/s", "TPS"];
 
     /// <summary>Escapes text for use as content or as a quoted attribute. Characters that browsers do not display are replaced.</summary>
     public static string Escape(string text)

@@ -240,7 +240,7 @@ function scale(by) {
 }
 
 for (const [id, chart] of Object.entries(charts)) {
-  const figure = document.getElementById(id), mount = figure.querySelector(".panels");
+  const figure = document.getElementById(id), mount = figure?.querySelector(".panels");
   if (!mount)
     continue;
   figure.querySelector("details").open = false;

@@ -24,7 +24,8 @@ internal static class MemoryUse
     {
         Row[] rows = [.. RowsOf(view)];
         var legend = new Legend(
-            [Legend.Swatch("f2", "needed"), new("limit", 4, (canvas, x, y) => canvas.Line("limit", x + 2, y - 5.5, x + 2, y + 5.5))], Width);
+            [Legend.Swatch("f2", "needed"), new("limit", 4, (canvas, x, y) => canvas.Line("limit", x + 2, y - 5.5, x + 2, y + 5.5))],
+            Width);
         int top = legend.Height + 8, bottom = top + (rows.Length * RowHeight);
         var canvas = new SvgCanvas("figures", Width, bottom + 22,
             "Memory: " + string.Join("; ", rows.Select(row => $"{row.Name} {Used(row.Bar)}")));

@@ -27,7 +27,8 @@ internal static class ThroughputBars
     {
         IReadOnlyList<ScenarioView> rows = view.Charted;
         double? Advised(ScenarioView scenario) => Advice.For(view.Study, scenario)?.Tps;
-        Legend legend = LegendOf(rows.Any(s => Advised(s) is not null) ? "recommended" : null, rows.Any(s => s.Need > 0), rows.Any(s => LiveTps(s) > 0));
+        string? second = rows.Any(s => Advised(s) is not null) ? "recommended" : null;
+        Legend legend = LegendOf(second, rows.Any(s => s.Need > 0), rows.Any(s => LiveTps(s) > 0));
         int top = legend.Height + 8, rowHeight = (2 * BarHeight) + RowsApart, bottom = top + (rows.Count * rowHeight);
         string described = string.Join("; ", rows.Select(s => Described(s, Advised(s))));
         var canvas = new SvgCanvas("figures", Width, bottom + 22, $"Throughput: {described}");

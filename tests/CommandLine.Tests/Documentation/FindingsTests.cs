@@ -17,7 +17,8 @@ public sealed class FindingsTests
     {
         using var folder = new ScenarioFolder();
         string study = Environment.GetEnvironmentVariable("AURIGRAPH_FINDINGS") ?? folder["study"];
-        var outcome = await folder.RunAsync("capacity", "baseline", "option-a", "option-b", "option-c", "--no-history", "--out", study);
+        JsonElement outcome =
+            await folder.RunAsync("capacity", "baseline", "option-a", "option-b", "option-c", "--no-history", "--out", study);
         outcome.Exits(3);
         // The paths of the files depend on the folder.
         string[] terminal = outcome.Output.Replace(study, "results/capacity", StringComparison.Ordinal).Split('\n');

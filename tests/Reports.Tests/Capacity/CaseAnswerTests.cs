@@ -16,7 +16,7 @@ public sealed class CaseAnswerTests
 
         IReadOnlyList<DrawnChart> charts = CaseAnswer.Of(study, row).Charts;
 
-        Assert.Equal(3, charts.Count);
+        Assert.Equal(4, charts.Count);
         Assert.Contains(charts, chart => chart.Svg.Contains("&lt;b", StringComparison.Ordinal));
         Assert.All(charts, chart => Assert.DoesNotContain("<b>", chart.Svg, StringComparison.Ordinal));
     }
