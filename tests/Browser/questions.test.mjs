@@ -57,7 +57,7 @@ test("Three controls that are changed with the keyboard give the figures of the 
   assert.match(calculated, /^Calculated/);
   assert.match(simulated, /^Simulated/);
   assert.equal(await page.locator("#answers tbody tr").count(), 3);
-  assert.equal(await page.locator("#drawn svg[role=img]:visible").count(), 3);
+  assert.equal(await page.locator("#drawn svg[role=img]:visible").count(), 4);
   assert.ok((await row.locator("pre").textContent()).includes(`--what-if ${expected.change} `));
 
   const again = page.waitForResponse(response => response.request().method() === "POST");

@@ -17,7 +17,7 @@ public sealed class FindingsTests
     {
         using var folder = new ScenarioFolder();
         string study = Environment.GetEnvironmentVariable("AURIGRAPH_FINDINGS") ?? folder["study"];
-        JsonElement outcome =
+        CommandOutcome outcome =
             await folder.RunAsync("capacity", "baseline", "option-a", "option-b", "option-c", "--no-history", "--out", study);
         outcome.Exits(3);
         // The paths of the files depend on the folder.
