@@ -25,8 +25,9 @@ internal static class CapacitySummary
         bool isCrowded = isBrief && view.Scenarios.Count > RoomyMax;
         string cause = isCrowded && view.Featured is { } featured ? LimitCause.Brief(featured) : screen.Cause;
         string remedy = !isBrief || view.Advice is not { } advice ? $"{screen.Remedy} {screen.Price}".TrimEnd() + file
-            : isCrowded ? advice.Brief : $"{advice.Brief} {advice.Limit}{file}";
-        yield return Said(new("cause", cause), new("remedy", remedy), new("conditions", screen.Conditions));
+            : isCrowded ? advice.Brief : advice.Brief + advice.Restriction + file;
+        string conditions = isBrief && view.Advice?.Conditions is { } ofAdvice ? $"Only {ofAdvice}." : screen.Conditions;
+        yield return Said(new("cause", cause), new("remedy", remedy), new("conditions", conditions));
         yield return Said(ConfirmationWords.Of(view));
         if (view.Scenarios.Count > 0)
             yield return DecisionTables.Brief(view);
@@ -52,7 +53,7 @@ internal static class CapacitySummary
     {
         if (view.Featured is not { } featured)
             return "";
-        string risk = Risks.Of(view) is [var worst, ..] ? $"The worst case is {worst}." : "The report says what it assumes.";
+        string risk = Risks.Of(view) is [var worst, ..] ? worst.Sentence : "The report says what it assumes.";
         return $"A prediction. {risk} {Certainty.Warnings(featured)}".TrimEnd();
     }
 

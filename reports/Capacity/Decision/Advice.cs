@@ -37,7 +37,8 @@ internal sealed record Advice(ScenarioView Scenario, BestSettings Design, StepTo
     }
 
     /// <summary>The load, what to change for it, and its margin.</summary>
-    public string Sentence => $"{Action} That leaves room to recover from a restart. {Limit}";
+    public string Sentence =>
+        $"{Action} That design sustains up to {NumberFormat.Count(Design.SustainedTps)} TPS, but needs a margin to recover from a restart.";
 
     /// <summary>Everything that the design gives up, and what keeping all validators would cost; empty if it gives up nothing.</summary>
     public string Price => Design.GivesUp.Count == 0 ? ""
@@ -49,17 +50,18 @@ internal sealed record Advice(ScenarioView Scenario, BestSettings Design, StepTo
         get
         {
             string nodes = Fewer is [_, ..] fewer ? $" on {LoadWords.List(fewer)}" : "";
-            bool moves = Scenario.Capacity.Experiment.Storage.IsOnDisk && !Design.Experiment.Storage.IsOnDisk;
-            string state = moves ? ", with balances in memory" : "";
+            string state = MovesBalances ? ", with balances in memory" : "";
             return nodes.Length + state.Length == 0 ? Action : $"Run {NumberFormat.Count(Tps)} TPS{nodes}{state}.";
         }
     }
 
-    /// <summary>The highest load of the design, as a sentence.</summary>
-    public string Limit => $"The limit is {NumberFormat.Count(Design.SustainedTps)} TPS.";
+    /// <summary>The one thing given up that can rule the design out, as a sentence after a space; empty if there is none.</summary>
+    public string Restriction => MovesBalances ? " Transactions can then use only balances." : "";
 
     /// <summary>What must be true before the design is rolled out, beginning with "if"; null if nothing must.</summary>
     public string? Conditions => Judged is { Decision.Verdict: GoVerdict.GoIf } judged ? judged.Reason : null;
+
+    private bool MovesBalances => Scenario.Capacity.Experiment.Storage.IsOnDisk && !Design.Experiment.Storage.IsOnDisk;
 
     private string Action
     {

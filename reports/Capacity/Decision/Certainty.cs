@@ -13,11 +13,14 @@ internal static class Certainty
     /// <summary>The sentences for the scenario that the headline is about.</summary>
     public static string Of(StudyView view, ScenarioView scenario)
     {
-        string software = view.Caveats.IsOfOtherSoftware ? "These figures are predictions."
-            : "These figures are predictions for this tool’s node, not measurements of other software. That node has no Merkle tree of the "
-                + "state, no public key for each account, and no fast ML-DSA.";
-        string[] sentences = [software, Assumptions.Deciding(view, scenario), Peak(scenario.Capacity.Experiment.Workload),
-            Untested(scenario.Capacity) ?? SlowMotion(scenario.Capacity), Doubt(scenario) ?? NoDoubt(view, scenario)];
+        bool isOther = view.Caveats.IsOfOtherSoftware;
+        string[] sentences =
+        [
+            $"These figures are predictions{(isOther ? "" : " for this tool’s node, not measurements of other software")}.",
+            Assumptions.Deciding(view, scenario), Peak(scenario.Capacity.Experiment.Workload),
+            isOther ? "" : "The node has no Merkle tree of the state, no public key for each account, and no fast ML-DSA.",
+            Untested(scenario.Capacity) ?? SlowMotion(scenario.Capacity), Doubt(scenario) ?? NoDoubt(view, scenario),
+        ];
         return string.Join(' ', sentences.Where(sentence => sentence.Length > 0));
     }
 

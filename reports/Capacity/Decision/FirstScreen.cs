@@ -26,7 +26,7 @@ internal sealed record FirstScreen(string Cause, string Remedy, string Condition
         string conditions = scenario switch
         {
             { Decision.Verdict: GoVerdict.GoIf, Need: > 0 } => $"Roll it out only {scenario.Reason}.",
-            _ when view.Advice?.Conditions is { } ofAdvice => $"Only {ofAdvice}.",
+            _ when view.Advice?.Conditions is { } ofAdvice => $"Roll that design out only {ofAdvice}.",
             _ => "",
         };
         string hardware = $"{StepWords.Summary(view)} {OtherHardware.Of(view)}".Trim();

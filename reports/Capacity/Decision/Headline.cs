@@ -81,7 +81,7 @@ internal static class Headline
             : $"{(subject.Misses ? " of" : ", enough for")} the planned {NumberFormat.Count(subject.Need)}";
         Standing? baseline = IsBaseline(subject) ? null : all.FirstOrDefault(s => IsBaseline(s) && s.Tps > 0);
         string compared = baseline is null ? "" : $", {Compared(subject.Tps / baseline.Tps)} the baseline";
-        return $"{name} sustains about {LoadWords.About(subject.Tps)} TPS{planned}{aside}{compared}.{WithAge(subject)}";
+        return $"{name} sustains about {LoadWords.About(subject.Tps)} TPS{aside}{planned}{compared}.{WithAge(subject)}";
     }
 
     /// <summary>A sentence with a space before it; empty if the highest load does not fall with the age of the ledger.</summary>

@@ -12,9 +12,9 @@ internal static class Risks
     /// <summary>A case that keeps more than this share of the load changes no decision.</summary>
     private const double KeptMax = 0.8;
 
-    /// <summary>The worst cases for the design that the first screen recommends, each as "signatures with ml-dsa-87: at most 21,000 TPS".
-    /// Cases that do not fit come last, because more memory mends them.</summary>
-    public static IReadOnlyList<string> Of(StudyView view)
+    /// <summary>The usual cases that are worst for the design that the first screen recommends, with its highest load in each. Cases that
+    /// do not fit have a load of 0 and come last, because more memory mends them.</summary>
+    public static IReadOnlyList<Risk> Of(StudyView view)
     {
         if (view.Featured is not { } featured || featured != view.Subject)
             return [];
@@ -25,7 +25,7 @@ internal static class Risks
         [
             .. cases.Where(one => one.Row is { IsAsked: false, AsDocumented: null } && one.Tps < KeptMax * limit)
                 .OrderBy(one => one.Tps > 0 ? one.Tps : double.MaxValue).Take(ShownMax)
-                .Select(one => $"{one.Row.Change}: {CaseWords.Load(one.Row, one.Tps, " TPS")}"),
+                .Select(one => new Risk(CapacityWords.Capital(one.Row.Change), one.Tps!.Value)),
         ];
     }
 
@@ -34,4 +34,13 @@ internal static class Risks
     public static string WithOwnersStore(StudyView view) => view.Documented is not null
         && view.Study.Cases.FirstOrDefault(row => row is { IsAsked: false, Engine: StateEngine.LevelDb }) is { Tps: > 0 and double tps }
             ? $" ({LoadWords.About(tps)} with LevelDB)" : "";
+}
+
+/// <summary>A case that lowers the highest load.</summary>
+/// <param name="Change">What differs, as the subject of a sentence.</param>
+/// <param name="Tps">The most that is then sustained, transactions per second; 0 if the design no longer fits its memory.</param>
+internal sealed record Risk(string Change, double Tps)
+{
+    /// <summary>The case as a sentence.</summary>
+    public string Sentence => Tps > 0 ? $"{Change} would allow {LoadWords.AtMost(Tps)} TPS." : $"{Change} would not fit into memory.";
 }

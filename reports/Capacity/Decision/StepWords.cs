@@ -40,9 +40,16 @@ internal static class StepWords
     }
 
     /// <summary>What the planned load takes beyond the recommended design; empty if that design runs it, or nothing was found.</summary>
-    public static string ForPlan(StudyView view) => view is not { Advice: { } advice, Subject.Need: var need } || advice.Tps >= need ? ""
-        : view.Study.Steps.FirstOrDefault(step => step.Design.RecommendedTps >= need) is { } enough
-            ? $"To run the planned {NumberFormat.Count(need)} TPS with a safe margin, also {Action(enough)}." : OtherHardware.Of(view);
+    public static string ForPlan(StudyView view)
+    {
+        if (view is not { Advice: { } advice, Subject.Need: var need } || advice.Tps >= need)
+            return "";
+        if (view.Study.Steps.FirstOrDefault(step => step.Design.RecommendedTps >= need) is not { } enough)
+            return OtherHardware.Of(view);
+        string planned = $"the planned {NumberFormat.Count(need)} TPS";
+        return advice.Design.SustainedTps >= need ? $"It sustains {planned}, but for a margin, also {Action(enough)}."
+            : $"To run {planned}, also {Action(enough)}.";
+    }
 
     /// <summary>Whether the best settings or a step make the planned load of the subject safe.</summary>
     public static bool ReachTarget(StudyView view) => view.Subject is { } subject

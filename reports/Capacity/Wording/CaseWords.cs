@@ -62,8 +62,7 @@ internal static class CaseWords
             + $"memory {NumberFormat.BytesOf(fullest.Peak, fullest.Limit)}, {limited})";
     }
 
-    /// <summary>A load of a row, with "at most" if it is only calculated.</summary>
-    public static string Load(StudyCase row, double? tps, string unit) => tps switch
+    private static string Load(StudyCase row, double? tps, string unit) => tps switch
     {
         null => NumberFormat.Nothing,
         > 0 => (row.IsSimulated ? LoadWords.About(tps.Value) : LoadWords.AtMost(tps.Value)) + unit,

@@ -29,7 +29,7 @@ internal static class GoWords
                 $"if memory suffices: {NumberFormat.Short(g.Highest)} was sustained, where the search ended",
             Ground.SearchEnded g => $"if a search above {NumberFormat.Short(g.Highest)} confirms it",
             Ground.LowEndBelow g =>
-                $"if a measurement confirms the prediction: the limit may be as low as {NumberFormat.Short(g.Low)} TPS",
+                $"if a measurement confirms the prediction: it may sustain only {LoadWords.About(g.Low)} TPS",
             Ground.AgedLowEndBelow g => $"if a measurement with a large state confirms the prediction: {g.When}, the likely range "
                 + $"begins at {NumberFormat.Short(g.Low)}, below the {planned}",
             Ground.LittleMemory g =>

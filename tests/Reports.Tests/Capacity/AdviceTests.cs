@@ -79,8 +79,9 @@ public sealed class AdviceTests
         StudyCase[] cases = [new("mild", 1, 300_000), new("large", 1, 0), new("slow", 1, 90_000), new("slowest", 1, 19_000)];
         CapacityStudy study = SampleDecisions.Tuned(Searched, 350_000) with { AdvisedCases = cases };
 
-        Assert.Equal(["slowest: at most 19,000 TPS", "slow: at most 90,000 TPS", "large: does not fit"],
-            Risks.Of(StudyView.Of(study, CapacityReportOptions.Default)));
+        Assert.Equal(
+            ["Slowest would allow at most 19,000 TPS.", "Slow would allow at most 90,000 TPS.", "Large would not fit into memory."],
+            Risks.Of(StudyView.Of(study, CapacityReportOptions.Default)).Select(risk => risk.Sentence));
     }
 
     [Fact]
