@@ -20,7 +20,7 @@ internal static class ConfirmedDesigns
     /// <summary>Adds the live throughput to a table whose first column names the designs.</summary>
     public static string[] AddedTo(string[] table) =>
     [
-        $"{table[0]} Measured as planned |",
+        $"{table[0]} Measured under overload |",
         $"{table[1]} ---: |",
         .. from line in table.Skip(2)
            let design = ReferencePage.Cells(line)[0]

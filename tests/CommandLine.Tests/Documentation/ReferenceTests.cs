@@ -51,7 +51,8 @@ public sealed class ReferenceTests
     [Fact]
     public void Every_warning_says_what_to_do() => new ReferencePage("docs/reference/warnings.md").Explains("Codes",
         TextSearch.All(Sources.Value,
-            """(Warning\(\s*|\.When\([^;]*?,\s+|(NoEffect|WarningCode|CaughtUp|Behind|Failed) = |\((?="faults\.))"(?<it>[a-z]+\.[a-z-]+)"[,;]""")
+            """(Warning\(\s*|\.When\([^;]*?,\s+|(NoEffect|WarningCode|CaughtUp|Behind|Failed) = |\((?="faults\.))"""
+            + "\"(?<it>[a-z]+\\.[a-z-]+)\"[,;]")
             .Union(typeof(Warning).GetFields().Select(code => $"{code.GetValue(null)}"), StringComparer.Ordinal));
 
     [Fact]

@@ -79,7 +79,8 @@ public sealed class DecisionTests
     public void Cause_remedy_caveat_and_hardware_follow_in_that_order_before_anything_that_is_folded()
     {
         string page = HtmlWriter.Page(CapacityReport.Of(Tuned)).Split("<main>")[1];
-        string[] parts = ["Do not roll out", "The limit is", "with balances in memory", "predictions", "No hardware was found", "<details>"];
+        string[] parts =
+            ["Do not roll out", "The limit is", "with balances in memory", "predictions", "No hardware was found", "<details>"];
         int[] places = [.. parts.Select(part => page.IndexOf(part, StringComparison.Ordinal))];
 
         Assert.DoesNotContain(-1, places);

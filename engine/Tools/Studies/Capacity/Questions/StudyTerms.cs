@@ -10,7 +10,7 @@ using Aurigraph.Units;
 namespace Aurigraph.Studies.Capacity.Questions;
 
 /// <summary>The options of a study on which the answers to questions depend. A study keeps them beside its report, together with its
-/// scenario, so that a later question is judged in the same way. The defaults are those of the command line.</summary>
+/// scenario, so that a later question is judged in the same way. The defaults match the command line.</summary>
 public sealed record StudyTerms
 {
     /// <summary>The name of their file in the folder of a study.</summary>
