@@ -32,7 +32,8 @@ internal static class CapacitySummary
         if (view.Scenarios.Count > 0)
             yield return DecisionTables.Brief(view);
         string subject = view.Scenarios.Count > 1 ? $"{view.Subject?.Label} with " : "";
-        yield return Said(view.Study.Cases.Where(row => row.IsAsked).Select(row => new Fact("what if", subject + CaseWords.Sentence(row))));
+        yield return Said(view.Study.Cases.Where(row => row.IsAsked).SelectMany(row =>
+            CaseWords.Notes(row).Select(note => new Fact("note", note)).Prepend(new Fact("what if", subject + CaseWords.Answer(row)))));
         yield return Said(view.Study.Unfinished.Select(s => new Fact("unfinished", Estimate(s))));
         yield return Said(view.Scenarios
             .Where(s => s.Capacity.Horizon is { Holds: false } or { NoRoomForSnapshot: not null } || view.Study.RequiresHorizon)

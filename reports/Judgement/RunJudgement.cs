@@ -71,7 +71,7 @@ internal static class RunJudgement
     public static ExceededCeiling? Exceeded(RunResult result, ExperimentDefinition experiment) =>
         result.Mode != "live" && Finding(result) == RunFinding.Committed && IsCarried(result)
         && Math.Min(result.Throughput.CommittedTps, result.Throughput.OfferedTps) is > 0 and double tps
-            ? ExceededCeiling.At(experiment, tps) : null;
+            ? ExceededCeiling.NowOrSoon(experiment, tps) : null;
 
     /// <summary>Why a load that was committed does not count as sustained by the judgement of a capacity study; null if it does. That
     /// judgement needs an undisturbed window with an open load.</summary>

@@ -143,10 +143,11 @@ public sealed record Verdict(string Sentence, string Beneath, bool Holds)
     private static string NotLasting(ExceededCeiling exceeded)
     {
         string limit = $"{NumberFormat.Short(exceeded.Ceiling.Tps)} TPS";
+        string when = exceeded.IsOfGrownLedger ? $"once the ledger has grown for {NumberFormat.Span(RecordLoad.JudgedAge.Seconds)}, " : "";
         return exceeded.SecondsToStall is { } seconds
             ? $"it cannot sustain that load: merging falls behind above {limit}, so the state store stalls after about "
                 + NumberFormat.Span(Math.Ceiling(seconds))
-            : $"it may not sustain that load: its calculated limit is {limit} ({CapacityWords.Resource(exceeded.Ceiling.Resource)})";
+            : $"it may not sustain that load: {when}its calculated limit is {limit} ({CapacityWords.Resource(exceeded.Ceiling.Resource)})";
     }
 
     /// <summary>Whether rounding hides the difference between the offered and the committed rate.</summary>

@@ -30,6 +30,14 @@ public sealed class StalledStoreTests
             [.. Overloaded, .. result.Diagnosis.Remedy.Overrides]), StringComparison.Ordinal);
     }
 
+    [Fact]
+    public void A_short_run_of_a_new_ledger_is_not_called_sustained_if_its_load_is_too_high_five_minutes_later()
+    {
+        string[] young = [.. Overloaded, "workload.records.existing=0", "costs.storeMergePerRecordByte=150ns"];
+
+        Assert.Matches("^small committed .* once the ledger has grown for 5 min.*, its calculated limit is", VerdictOf(Run(young), young));
+    }
+
     [Theory]
     [InlineData("mempool.maxTransactions=1K")]
     [InlineData("mempool.maxTransactions=1M")]

@@ -17,9 +17,20 @@ public sealed record QueryFigures(
     /// <summary>The share of them that was answered, from 0 to 1; null if none was due.</summary>
     public double? AnsweredShare => Due > 0 ? (double)Latency.Count / Due : null;
 
+    /// <summary>The longest latency of the queries that were due in the first half of the window, in milliseconds; null if none of them
+    /// was answered, or if the run ended before the window did.</summary>
+    public double? FirstHalfMaxMs { get; init; }
+
     /// <summary>Whether at least a share of the queries was answered, and about as fast as they were offered. A lower rate is excused if
-    /// no queue grew: the slowest answers would then have waited for the missing part of the window.</summary>
+    /// no queue grew, as when the window ends in a peak of the load. Otherwise the slowest answers would have waited longer than those
+    /// of the first half, by half of the missing part of the window.</summary>
     /// <param name="share">From 0 to 1.</param>
-    public bool Reaches(double share) => Due == 0 || (AnsweredShare >= share
-        && (AnsweredPerSecond >= share * OfferedPerSecond || Latency.Max - Latency.P50 <= (1 - share) / 2 * Due / OfferedPerSecond * 1e3));
+    public bool Reaches(double share)
+    {
+        if (Due == 0)
+            return true;
+        double missingMs = (1 - share) * Due / OfferedPerSecond * 1e3;
+        bool noQueueGrew = Latency.Max - (FirstHalfMaxMs ?? Latency.P50) <= missingMs / 2;
+        return AnsweredShare >= share && (AnsweredPerSecond >= share * OfferedPerSecond || noQueueGrew);
+    }
 }

@@ -10,7 +10,7 @@ namespace Aurigraph.Reports.Capacity.Decision;
 
 /// <summary>The one design that a report recommends for a scenario that misses its planned load, with its one load.</summary>
 /// <param name="Scenario">The scenario as planned.</param>
-/// <param name="Design">The design; it recovers from a restart.</param>
+/// <param name="Design">The design. It recovers from a restart, unless it syncs nothing, so that none was tested.</param>
 /// <param name="Step">The step that has led to it; null for the best settings.</param>
 internal sealed record Advice(ScenarioView Scenario, BestSettings Design, StepToTarget? Step)
 {
@@ -37,8 +37,9 @@ internal sealed record Advice(ScenarioView Scenario, BestSettings Design, StepTo
     }
 
     /// <summary>The load, what to change for it, and its margin.</summary>
-    public string Sentence =>
-        $"{Action} That design sustains up to {NumberFormat.Count(Design.SustainedTps)} TPS, but needs a margin to recover from a restart.";
+    public string Sentence => $"{Action} That design sustains up to {NumberFormat.Count(Design.SustainedTps)} TPS"
+        + (Design.Judged is { RecoveringTps: null } ? ". No restart was tested, because its nodes do not sync their data."
+            : ", but needs a margin to recover from a restart.");
 
     /// <summary>Everything that the design gives up, and what keeping all validators would cost; empty if it gives up nothing.</summary>
     public string Price => Design.GivesUp.Count == 0 ? ""

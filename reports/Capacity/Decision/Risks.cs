@@ -32,8 +32,8 @@ internal static class Risks
     /// <summary>The owners of the catalog's options run LevelDB, whereas their scenarios have RocksDB. Returns the load with their store
     /// in brackets, after a space; empty for other scenarios.</summary>
     public static string WithOwnersStore(StudyView view) => view.Documented is not null
-        && view.Study.Cases.FirstOrDefault(row => row is { IsAsked: false, Engine: StateEngine.LevelDb }) is { Tps: > 0 and double tps }
-            ? $" ({LoadWords.About(tps)} with LevelDB)" : "";
+        && view.Study.Cases.FirstOrDefault(row => row is { IsAsked: false, Engine: StateEngine.LevelDb }) is { Tps: > 0 } found
+            ? $" ({CaseWords.Written(found)} with LevelDB)" : "";
 }
 
 /// <summary>A case that lowers the highest load.</summary>

@@ -27,7 +27,13 @@ internal static class CaseWords
     public static string Brief(StudyCase row) => Loads(row, _ => "");
 
     /// <summary>A whole row: its loads with their finality, memory and limit, what it changes, and its warnings.</summary>
-    public static string Sentence(StudyCase row)
+    public static string Sentence(StudyCase row) => string.Join(' ', [Answer(row), .. Notes(row)]);
+
+    /// <summary>The loads of a row with their finality, memory and limit, as a sentence.</summary>
+    public static string Answer(StudyCase row) => Loads(row, Figures);
+
+    /// <summary>What a row changes, and its warnings.</summary>
+    public static IEnumerable<string> Notes(StudyCase row)
     {
         string[] changes = row.Changes switch
         {
@@ -35,7 +41,7 @@ internal static class CaseWords
             [] => ["The scenario already has that, so nothing changes."],
             var some => [$"This changes {LoadWords.List([.. some], "and")}."],
         };
-        return string.Join(' ', [Loads(row, Figures), .. changes.Concat(row.Warnings).Select(text => PrintableText.Of(text))]);
+        return changes.Concat(row.Warnings).Select(text => PrintableText.Of(text));
     }
 
     private static string Loads(StudyCase row, Func<ScenarioCapacity?, string> figures)

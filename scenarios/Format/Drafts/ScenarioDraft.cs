@@ -172,7 +172,10 @@ public sealed record ScenarioDraft(string Name, IReadOnlyList<ContainerDraft> Co
         bool isSmall = smallest < 1_000;
         List<(string Keys, string Why)> parts = [];
         if (NonceKeys is not null)
-            parts.Add((NonceKeys, "With ordered nonces, a client can send a transfer again and pays once. They cannot be set later."));
+        {
+            parts.Add((NonceKeys, "With ordered nonces, a client can send a transfer again and pays once. They cannot be set later.\n"
+                + "# They need `state: memory`: nodes hold the balances in memory, and write them to disk at each checkpoint."));
+        }
         if (isSmall)
         {
             parts.Add((FormattableString.Invariant($"cache: {Math.Max(4, smallest / 8)}MB, writeBuffer: {Math.Max(2, smallest / 32)}MB"),

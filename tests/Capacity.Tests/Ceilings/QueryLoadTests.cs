@@ -50,6 +50,21 @@ public sealed class QueryLoadTests
         Assert.Equal(SteadyOutcome.Overloaded, SteadyState.Judge(experiment, above).Outcome);
     }
 
+    [Theory]
+    [InlineData(0.6, true)]
+    [InlineData(1.2, false)]
+    public void A_window_that_ends_in_a_peak_fails_the_queries_only_if_each_peak_leaves_a_longer_queue(double share, bool keepsUp)
+    {
+        double ceiling = CeilingLadder.Of(Read(Http).Experiment!).First(c => c.Resource == Resources.AdmissionCpu).Tps;
+        ExperimentDefinition experiment = Read(Http, "warmup=4s", "duration=8s",
+            "workload.arrival={rates: [1, 1, 1, 5, 1, 1, 1, 5, 1, 1, 1, 5], step: 1s}").Experiment!;
+
+        QueryFigures queries = Given.Run(experiment, share * ceiling).Queries!;
+
+        Assert.InRange(queries.AnsweredPerSecond, 0, LoadShares.Carried * queries.OfferedPerSecond);
+        Assert.Equal(keepsUp, queries.Reaches(LoadShares.Carried));
+    }
+
     [Fact]
     public void A_run_that_commits_all_but_leaves_queries_unanswered_fails_its_verdict_and_its_threshold()
     {

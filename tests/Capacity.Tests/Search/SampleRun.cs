@@ -10,7 +10,11 @@ internal static class SampleRun
     /// <summary>Creates a small network in which only applying has a cost.</summary>
     /// <param name="applyMicroseconds">Cost per transaction; 200 gives a knee of 5,000 a second.</param>
     /// <param name="more">More keys, in the format of <c>--set</c>.</param>
-    public static ExperimentDefinition Network(double applyMicroseconds, params string[] more)
+    public static ExperimentDefinition Network(double applyMicroseconds, params string[] more) =>
+        Reading(applyMicroseconds, more).Experiment!;
+
+    /// <summary>The same network with its uncertain inputs.</summary>
+    public static ScenarioReading Reading(double applyMicroseconds, params string[] more)
     {
         string text = FormattableString.Invariant($$"""
             schema: aurigraph.sim/1
@@ -29,7 +33,7 @@ internal static class SampleRun
             workload: { stages: [ { rate: 100/s, for: rest } ] }
             """);
         ScenarioReading reading = ScenarioReader.ReadText(text, "apply-bound.yaml", more);
-        return reading.Experiment ?? throw new InvalidOperationException(string.Join('\n', reading.Errors));
+        return reading.IsValid ? reading : throw new InvalidOperationException(string.Join('\n', reading.Errors));
     }
 
     /// <summary>Creates a result with the fields that the search uses.</summary>

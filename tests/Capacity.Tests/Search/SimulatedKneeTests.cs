@@ -1,3 +1,4 @@
+using Aurigraph.Capacity.Draws;
 using Aurigraph.Capacity.Search;
 using Aurigraph.Capacity.Study;
 using Aurigraph.Experiment;
@@ -20,7 +21,7 @@ public sealed class SimulatedKneeTests
         {
             // Only the search itself; other tests cover the rest of a study.
             KneeBracket bracket = (await FirstAsync(seed, isThorough: true)).Bracket;
-            KneeEstimate knee = KneeIntervals.Of(bracket, [], []);
+            KneeEstimate knee = KneeIntervals.Of(bracket, [], null);
             Assert.True(Math.Abs(knee.Mid - Known) <= 0.02 * Known, $"seed {seed}: expected a knee of {Known}, found {knee.Mid}");
             held += knee.Low <= Known && Known <= knee.High ? 1 : 0;
         }
@@ -33,7 +34,7 @@ public sealed class SimulatedKneeTests
         for (ulong seed = 1; seed <= 20; seed++)
         {
             FoundKnee found = await FirstAsync(seed, isThorough: false);
-            KneeEstimate knee = KneeIntervals.Of(found.Bracket, [], []);
+            KneeEstimate knee = KneeIntervals.Of(found.Bracket, [], null);
             Assert.Null(found.FallbackReason);
             Assert.InRange(knee.Mid, 0.97 * Known, Known);
             Assert.InRange(Known, knee.Low, knee.High);
@@ -43,21 +44,17 @@ public sealed class SimulatedKneeTests
     [Fact]
     public async Task An_uncertainty_of_a_quarter_widens_the_interval_by_about_a_quarter()
     {
-        ExperimentDefinition scenario = SampleRun.Network(200);
-        scenario = scenario with
-        {
-            Costs = scenario.Costs with
-            {
-                Uncertainties = new SortedDictionary<string, double>(StringComparer.Ordinal) { ["applyPerTransaction"] = 0.25 },
-            },
-        };
+        ScenarioReading reading = SampleRun.Reading(200, "costs.applyPerTransaction={value: 200us, uncertainty: 25%}");
+        var draws = new DrawStudy(reading.Draws!, new SharedDimensions([reading.Draws!]), 1);
+        var settings = new CapacitySettings(DefaultServiceLevel.Standard.Conditions, 5);
 
-        ScenarioCapacity found = await FindAsync(scenario, 5);
+        ScenarioCapacity found = await new ScenarioSearch(new SimulatedRunner(), settings, reading.Experiment!, new ProbeLog(), draws)
+            .FindAsync(CancellationToken.None);
 
         Assert.InRange(found.Knee!.Low, Known / 1.25 / 1.06, Known / 1.1);
         Assert.InRange(found.Knee.High, Known * 1.1, Known * 1.25 * 1.06);
         InputEffect effect = Assert.Single(found.Inputs);
-        Assert.Equal("applyPerTransaction", effect.Input);
+        Assert.Equal("costs.applyPerTransaction", effect.Input);
         Assert.InRange(effect.KneeWhenDear, Known / 1.25 * 0.96, Known / 1.25 * 1.03);
         Assert.InRange(effect.KneeWhenCheap, Known * 1.25 * 0.96, Known * 1.25 * 1.03);
     }

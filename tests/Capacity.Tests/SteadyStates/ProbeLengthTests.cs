@@ -33,6 +33,15 @@ public sealed class ProbeLengthTests
     }
 
     [Fact]
+    public void A_window_holds_a_checkpoint_with_the_records_of_a_whole_interval()
+    {
+        ExperimentDefinition design = SampleRun.Network(1, "storage={ state: memory, checkpointInterval: 5s }",
+            "workload.accounts.count=2M", "workload.mix=[{ name: issue, share: 100%, records: { creates: 1, size: 1KB } }]");
+
+        Assert.Equal(10, ProbeLength.Of(design, new PlanTarget(1_400, []), ProbeCare.Usual).Least.Seconds);
+    }
+
+    [Fact]
     public void The_looks_grow_by_half_and_one_is_at_the_shortest_window_that_can_pass()
     {
         var length = new ProbeLength(Duration.Zero, Duration.FromSeconds(1), Duration.FromSeconds(4), Duration.FromSeconds(12));

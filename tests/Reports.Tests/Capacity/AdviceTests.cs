@@ -69,7 +69,7 @@ public sealed class AdviceTests
         var view = StudyView.Of(Advised(best: 350_000, divided: 700_000).Study with { Cases = cases }, CapacityReportOptions.Default);
 
         Assert.Contains("caches do not fit", FirstScreen.Of(view).Caveat, StringComparison.Ordinal);
-        Assert.Contains("(590 with LevelDB)", Headline.Of(view), StringComparison.Ordinal);
+        Assert.Contains("(at most 590 with LevelDB)", Headline.Of(view), StringComparison.Ordinal);
         Assert.Matches("As written 2,386 of 384 MB; Smaller caches .*; Recommended ", MemoryUse.Draw(view).ToString());
     }
 

@@ -89,14 +89,12 @@ public sealed class StudyRunTests : IDisposable
     }
 
     [Fact]
-    public void The_effort_counts_events_by_purpose_without_those_of_a_discarded_recommendation()
+    public void The_effort_counts_events_by_purpose()
     {
         using var tally = new ProbeCounter(null, null, ["slow"], Settings);
         LoadedScenario scenario = Load();
 
         tally.ProbeEnded(scenario.Experiment, 1, 10, ProbePurpose.Knee);
-        tally.ProbeEnded(scenario.Experiment, 2, 20, ProbePurpose.Recommendation);
-        tally.ForgetRecommendation();
         tally.ProbeEnded(scenario.Experiment, 4, 40, ProbePurpose.Recommendation);
         tally.ProbeEnded(scenario.Experiment, 8, 80, ProbePurpose.Knee);
 
@@ -118,28 +116,13 @@ public sealed class StudyRunTests : IDisposable
         await tally.FirstKnees.WaitAsync(Deadline);
     }
 
-    [Theory]
-    [InlineData(2, KneeBasis.Calculated)]
-    [InlineData(1, KneeBasis.Simulated)]
-    public async Task A_design_is_simulated_as_soon_as_early_knees_rule_out_the_planned_load(int slots, KneeBasis basis)
-    {
-        using var tally = new ProbeCounter(null, null, ["slow"], Settings);
-        var begun = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
-        tally.Estimated(new("slow", 500, basis));
-
-        await using var design =
-            new RecommendedDesign([Load()], Settings, new EndlessJobs(slots, () => begun.TrySetResult()), tally, CancellationToken.None);
-
-        await begun.Task.WaitAsync(Deadline);
-    }
-
     [Fact]
     public void The_subject_of_a_study_is_guessed_from_its_claims() => Assert.Equal("option-b",
         new StudyClaims().MostClaimedFirst([Load(), Load("name=option-b")])[0].Experiment.Name);
 
     [Fact]
     [Trait("Category", "slow")]
-    public void When_the_recommendation_begins_changes_neither_the_result_nor_the_effort()
+    public void The_number_of_jobs_changes_neither_the_result_nor_the_effort()
     {
         JsonObject Study(int slots)
         {

@@ -9,6 +9,16 @@ namespace Aurigraph.Capacity.Ceilings;
 /// the start of the load; otherwise null.</param>
 public sealed record ExceededCeiling(Ceiling Ceiling, double? SecondsToStall)
 {
+    /// <summary>Whether the ceiling falls below the load only after <see cref="RecordLoad.JudgedAge"/>.</summary>
+    public bool IsOfGrownLedger { get; init; }
+
+    /// <summary>Like <see cref="At"/>, but also looks at the ledger after <see cref="RecordLoad.JudgedAge"/>, as a probe does.</summary>
+    /// <param name="experiment">The experiment.</param>
+    /// <param name="tps">Transactions per second of the whole network; above 0.</param>
+    public static ExceededCeiling? NowOrSoon(ExperimentDefinition experiment, double tps) => At(experiment, tps)
+        ?? (RecordLoad.CreatedBy(experiment) > 0 && At(RecordLoad.AtJudgedAge(experiment, tps), tps) is { } later
+            ? new ExceededCeiling(later.Ceiling, SecondsToStall: null) { IsOfGrownLedger = true } : null);
+
     /// <summary>Returns the ceiling; null if the load is below all of them, or above by less than a run can tell.</summary>
     /// <param name="experiment">The experiment.</param>
     /// <param name="tps">Transactions per second of the whole network; above 0.</param>

@@ -52,12 +52,11 @@ internal sealed class DesignSpace
         _fixed.Aggregate(design, (held, k) => k.Key.Text(held) == k.Now ? held : k.Key.Copy(Now, held));
 
     /// <summary>Whether a design tolerates enough, keeps what it must, and has all nodes that links name.</summary>
-    public bool Allows(ExperimentDefinition design)
-    {
-        IEnumerable<NodeId> linked = Scenario.Network.Links.SelectMany(l => new[] { l.From, l.To })
-            .SelectMany(name => NodeId.TryParse(name, out NodeId node) ? [node] : Array.Empty<NodeId>());
-        return _kept.AreIn(design) && Intolerance(design) is null && !linked.Except(design.Deployment.AllNodes).Any();
-    }
+    public bool Allows(ExperimentDefinition design) => _kept.AreIn(design) && Intolerance(design) is null && HasLinkedNodes(design);
+
+    /// <summary>Whether a design has all nodes that the links of the scenario name.</summary>
+    public bool HasLinkedNodes(ExperimentDefinition design) => Scenario.Network.Links.SelectMany(link => new[] { link.From, link.To })
+        .All(name => !NodeId.TryParse(name, out NodeId node) || design.Deployment.AllNodes.Contains(node));
 
     /// <summary>Gives disks room for the horizon: all those of a recommendation, and otherwise those too small for a stated one.</summary>
     public Design WithRoom(Design design) => Rules is { IsForOrder: false, Horizon: null } ? design

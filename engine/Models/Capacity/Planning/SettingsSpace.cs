@@ -174,15 +174,12 @@ internal sealed class SettingsSpace
     private bool IsAllowed(ExperimentDefinition design)
     {
         ExperimentDefinition scenario = _space.Now.Experiment;
-        IEnumerable<NodeId> linked = scenario.Network.Links.SelectMany(link => new[] { link.From, link.To })
-            .SelectMany(name => NodeId.TryParse(name, out NodeId node) ? [node] : Array.Empty<NodeId>());
         int validators = scenario.Deployment.Nodes(NodeRole.Validator).Count();
         return design.Deployment.Nodes(NodeRole.Validator).Count() >= Math.Min(ValidatorsMin, validators)
             && Tolerance.Stated(scenario).Where(unit => unit != LossUnit.Node)
                 .All(unit => Tolerance.OfQuorum(design, unit) >= Tolerance.OfQuorum(scenario, unit))
             && scenario.Deployment.Containers.Select(c => c.Organisation).Distinct()
                 .All(owner => Math.Abs(Share(design, owner) - Share(scenario, owner)) < 1e-9)
-            && !linked.Except(design.Deployment.AllNodes).Any()
-            && HasRoomForAccounts(design) && (_division?.Allows(design) ?? true);
+            && _space.HasLinkedNodes(design) && HasRoomForAccounts(design) && (_division?.Allows(design) ?? true);
     }
 }

@@ -12,10 +12,6 @@ namespace Aurigraph.Capacity.Search;
 /// <param name="ServiceLevel">The conditions that a load must meet.</param>
 public sealed record LoadProbe(IProbeRunner Runner, IReadOnlyList<Threshold> ServiceLevel)
 {
-    /// <summary>A new store has almost nothing to merge. So a ledger that grows starts with the records that the load adds in this many
-    /// seconds. The number is a choice, not a measurement; the horizon covers later ages.</summary>
-    private const double AgeSeconds = 300;
-
     /// <summary>How much it must have seen before a load passes.</summary>
     public ProbeCare Care { get; init; } = ProbeCare.Usual;
 
@@ -31,7 +27,7 @@ public sealed record LoadProbe(IProbeRunner Runner, IReadOnlyList<Threshold> Ser
     internal async Task<(Probe Probe, SteadyRun Run)> RunAsync(
         ExperimentDefinition scenario, double rate, ulong seed, CancellationToken cancellation)
     {
-        ExperimentDefinition aged = RecordLoad.After(scenario, rate * AgeSeconds);
+        ExperimentDefinition aged = RecordLoad.AtJudgedAge(scenario, rate);
         var length = ProbeLength.Of(aged, new PlanTarget(rate, ServiceLevel), Care);
         SteadyRun run = await new SteadyRunner(Runner, new EarlyEnd(length))
             .RunAsync(aged, rate, seed, length.Warmup, length.Most, ServiceLevel, cancellation).ConfigureAwait(false);

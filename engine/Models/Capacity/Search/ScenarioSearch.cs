@@ -11,8 +11,6 @@ public sealed class ScenarioSearch
     /// <summary>No search goes higher, transactions per second.</summary>
     internal const double RateMax = 20e6;
 
-    private const double TotalIndexMin = 0.02;
-
     private readonly IProbeRunner _runner;
     private readonly CapacitySettings _settings;
     private readonly ExperimentDefinition _scenario;
@@ -25,7 +23,7 @@ public sealed class ScenarioSearch
     /// <param name="settings">Service level, number of seeds and method.</param>
     /// <param name="scenario">The scenario with its inputs as stated.</param>
     /// <param name="log">Records every probe.</param>
-    /// <param name="draws">The uncertain inputs of the scenario; null when only those of its cost table are known.</param>
+    /// <param name="draws">The uncertain inputs of the scenario; null to take all inputs as certain.</param>
     public ScenarioSearch(
         IProbeRunner runner, CapacitySettings settings, ExperimentDefinition scenario, ProbeLog log, DrawStudy? draws = null)
     {
@@ -59,20 +57,17 @@ public sealed class ScenarioSearch
         var variants = new ScenarioVariants(_runner, _settings, _scenario, _draws, first, _judge.Bound, _log, cancellation);
         // The longest runs start first, so that none of them keeps a single core busy at the end.
         Task<ScenarioCapacity> judged = _judge.DescribeAsync(first, cancellation);
-        Task<InputEffect[]> inputs = variants.InputsAsync(Task.Run(() => _draws?.Leading(TotalIndexMin), cancellation));
+        Task<InputEffect[]> inputs = variants.InputsAsync();
         Task<KneeBracket[]> seeds = variants.SeedsAsync();
-        Task<SimulatedDraw[]> draws = variants.DrawsAsync();
+        Task<DrawnCapacity?> drawn = variants.DrawnAsync(seeds);
         Task<LimitFinding?> limit = variants.LimitAsync(_judge.Ceilings, _judge.Refused(first));
-        Task<DrawnCapacity?> drawn = variants.DrawnAsync(draws, seeds);
         Task shape = new LoadPoints(_runner.For(ProbePurpose.Load), _settings, _scenario, _log, first).CurveAsync(cancellation);
         Task<CapacityCurve[]> curves = variants.CurvesAsync();
         await Task.WhenAll(judged, seeds, drawn, limit, inputs, shape, curves).ConfigureAwait(false);
-        KneeEstimate simulated = KneeIntervals.Of(first.Bracket, await seeds.ConfigureAwait(false),
-            [.. (await draws.ConfigureAwait(false)).Select(d => d.Knee)]);
         (ScenarioCapacity found, LimitFinding? proved) = (await judged.ConfigureAwait(false), await limit.ConfigureAwait(false));
         return found with
         {
-            Knee = KneeIntervals.Over(simulated, await drawn.ConfigureAwait(false)),
+            Knee = KneeIntervals.Of(first.Bracket, await seeds.ConfigureAwait(false), await drawn.ConfigureAwait(false)),
             Drawn = await drawn.ConfigureAwait(false),
             Limit = proved?.Limit ?? found.Limit,
             Gains = proved?.Gains ?? [],

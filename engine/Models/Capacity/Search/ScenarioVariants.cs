@@ -10,7 +10,7 @@ namespace Aurigraph.Capacity.Search;
 /// <param name="runner">Runs the probes.</param>
 /// <param name="settings">Seeds and curves.</param>
 /// <param name="scenario">The scenario with its inputs as stated.</param>
-/// <param name="draws">Its uncertain inputs; null when only those of its cost table are known.</param>
+/// <param name="draws">Its uncertain inputs; null if it has none.</param>
 /// <param name="first">Its knee; it has one.</param>
 /// <param name="bound">Its lowest ceiling; infinite when there is none.</param>
 /// <param name="log">Records every probe.</param>
@@ -25,7 +25,7 @@ internal sealed class ScenarioVariants(
 
     // Draws differ by more than this, so a finer search would not narrow their interval.
     private const double DrawResolution = 1.12;
-    private const double EffectMin = 0.03;
+    private const double TotalIndexMin = 0.02;
     private const int InputsMax = 2;
     private const double LowEnd = 0.05;
 
@@ -52,27 +52,13 @@ internal sealed class ScenarioVariants(
     public async Task<CapacityCurve[]> CurvesAsync() =>
         settings.WithCurves ? await Task.WhenAll(CurveFamily.Of(scenario).Select(CurveAsync)).ConfigureAwait(false) : [];
 
-    /// <summary>Simulates as many draws as there are seeds, each with its own.</summary>
-    public async Task<SimulatedDraw[]> DrawsAsync()
-    {
-        if (draws is null)
-            return await CostDrawsAsync().ConfigureAwait(false);
-        if (CalculatesInputs)
-            return [];
-        IEnumerable<(ulong Seed, ExperimentDefinition? Experiment, double Form)> simulated = settings.Seeds(scenario)
-            .Select((seed, draw) => (Seed: seed, Experiment: draws.Experiment(draw), Form: draws.ClosedForm(draw)));
-        return await Task.WhenAll(simulated.Where(d => d.Experiment is not null && d.Form > 0).Select(async d =>
-            new SimulatedDraw(d.Form, await KneeAsync(ProbePurpose.Draws, d.Experiment!, d.Seed, DrawResolution).ConfigureAwait(false))))
-            .ConfigureAwait(false);
-    }
-
     /// <summary>Computes the interval over all draws from closed forms. Simulated draws and the knee with the inputs as stated give the
     /// ratio between simulation and closed form.</summary>
-    public async Task<DrawnCapacity?> DrawnAsync(Task<SimulatedDraw[]> simulated, Task<KneeBracket[]> seeds)
+    public async Task<DrawnCapacity?> DrawnAsync(Task<KneeBracket[]> seeds)
     {
         if (draws is null)
             return null;
-        SimulatedDraw[] done = await simulated.ConfigureAwait(false);
+        SimulatedDraw[] done = await DrawsAsync(draws).ConfigureAwait(false);
         List<double> ratios = [.. done.Where(d => d.ClosedForm < ScenarioSearch.RateMax).Select(d => d.Knee.Middle / d.ClosedForm)];
         if (!(bound > 0 && bound < ScenarioSearch.RateMax))
             return await Task.Run(() => draws.Find(ratios), cancellation).ConfigureAwait(false);
@@ -82,14 +68,13 @@ internal sealed class ScenarioVariants(
     }
 
     /// <summary>Selects the inputs that can matter with closed forms, then simulates how much they do.</summary>
-    /// <param name="leading">The uncertain inputs that matter, most important first; null to take those of the cost table.</param>
-    public async Task<InputEffect[]> InputsAsync(Task<IReadOnlyList<UncertainInput>?> leading)
+    public async Task<InputEffect[]> InputsAsync()
     {
         // Formulas know nothing of what ends a range.
-        if (IsRange)
+        if (draws is null || IsRange)
             return [];
-        IEnumerable<Task<InputEffect?>> searches = await leading.ConfigureAwait(false) is { } inputs
-            ? inputs.Take(InputsMax).Select(EffectAsync) : LeadingCosts().Select(c => CostEffectAsync(c.Key, c.Value));
+        IReadOnlyList<UncertainInput> leading = await Task.Run(() => draws.Leading(TotalIndexMin), cancellation).ConfigureAwait(false);
+        IEnumerable<Task<InputEffect?>> searches = leading.Take(InputsMax).Select(EffectAsync);
         InputEffect?[] effects = await Task.WhenAll(searches).ConfigureAwait(false);
         return [.. effects.OfType<InputEffect>().OrderByDescending(e => Math.Abs(e.KneeWhenCheap - e.KneeWhenDear))];
     }
@@ -120,32 +105,16 @@ internal sealed class ScenarioVariants(
         };
     }
 
-    private async Task<SimulatedDraw[]> CostDrawsAsync()
+    /// <summary>Simulates as many draws as there are seeds, each with its own.</summary>
+    private async Task<SimulatedDraw[]> DrawsAsync(DrawStudy study)
     {
-        if (IsRange || scenario.Costs.Uncertainties.Values.All(u => u == 0))
+        if (CalculatesInputs)
             return [];
-        ulong[] seeds = [.. settings.Seeds(scenario)];
-        IReadOnlyList<CostTable> tables = CostDraw.Hypercube(scenario.Costs, seeds.Length, _seed);
-        return await Task.WhenAll(tables.Select(async (table, i) =>
-        {
-            ExperimentDefinition drawn = scenario with { Costs = table };
-            return new SimulatedDraw(LowestCeiling.Of(drawn).Tps,
-                await KneeAsync(ProbePurpose.Draws, drawn, seeds[i], DrawResolution).ConfigureAwait(false));
-        })).ConfigureAwait(false);
-    }
-
-    private IEnumerable<KeyValuePair<string, double>> LeadingCosts() => scenario.Costs.Uncertainties
-        .Where(u => u.Value > 0)
-        .Select(u => (Cost: u, Effect: Ratio(Scaled(u.Key, 1 / (1 + u.Value))) - Ratio(Scaled(u.Key, 1 + u.Value))))
-        .Where(c => c.Effect > EffectMin)
-        .OrderByDescending(c => c.Effect).ThenBy(c => c.Cost.Key, StringComparer.Ordinal)
-        .Take(InputsMax).Select(c => c.Cost);
-
-    private async Task<InputEffect?> CostEffectAsync(string cost, double uncertainty)
-    {
-        KneeBracket[] ends = await Task.WhenAll(new[] { 1 + uncertainty, 1 / (1 + uncertainty) }
-            .Select(factor => KneeAsync(ProbePurpose.Inputs, Scaled(cost, factor), _seed, ChangedResolution))).ConfigureAwait(false);
-        return new InputEffect(cost, scenario.Costs.Text(cost), uncertainty, ends[0].Middle, ends[1].Middle);
+        IEnumerable<(ulong Seed, ExperimentDefinition? Experiment, double Form)> simulated = settings.Seeds(scenario)
+            .Select((seed, draw) => (Seed: seed, Experiment: study.Experiment(draw), Form: study.ClosedForm(draw)));
+        return await Task.WhenAll(simulated.Where(d => d.Experiment is not null && d.Form > 0).Select(async d =>
+            new SimulatedDraw(d.Form, await KneeAsync(ProbePurpose.Draws, d.Experiment!, d.Seed, DrawResolution).ConfigureAwait(false))))
+            .ConfigureAwait(false);
     }
 
     /// <summary>Finds the knee at both ends of an input's range, with the other inputs as stated. Null if one sustains nothing.</summary>
@@ -180,8 +149,6 @@ internal sealed class ScenarioVariants(
         double knee = SteadyLoad.Rounded(comparable);
         return new KneeBracket(knee, SteadyLoad.Rounded(knee * KneeSearch.UsualResolution)) { Measured = knee };
     }
-
-    private ExperimentDefinition Scaled(string input, double factor) => scenario with { Costs = scenario.Costs.Scaled(input, factor) };
 
     /// <summary>The lowest ceiling of a variant relative to that of the scenario; 1 if either has none.</summary>
     private double Ratio(ExperimentDefinition variant)

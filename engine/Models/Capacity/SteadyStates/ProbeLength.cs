@@ -90,17 +90,16 @@ public sealed record ProbeLength(Duration Warmup, Duration FirstLook, Duration L
         return Whole(2 * filling, ToMeetCheckpoints(design, tps));
     }
 
-    /// <summary>The seconds in which a run meets a whole checkpoint, or two of those that changed records bring forward. A checkpoint that
-    /// is a single write disturbs nothing, and does not count.</summary>
+    /// <summary>The seconds in which a run meets a whole checkpoint, or two checkpoints with changed records: the first has only the
+    /// changes since the load began. A checkpoint that is a single write disturbs nothing, and does not count.</summary>
     private static double ToMeetCheckpoints(ExperimentDefinition design, double tps) => design.Deployment.Containers.Max(container =>
     {
         if (WholeCheckpoint.Of(design, container) is not { Interval.Seconds: var interval } whole)
             return 0;
-        if (whole.Bytes > WholeCheckpoint.PieceBytes)
-            return interval;
         var store = StoreModel.Of(design, container);
         double period = Math.Min(interval, store.CheckpointTransactionsMax / tps);
-        return period * tps * store.StateBytesPerTransaction > WholeCheckpoint.PieceBytes ? Math.Min(interval, 2 * period) : 0;
+        double forRecords = period * tps * store.StateBytesPerTransaction > WholeCheckpoint.PieceBytes ? 2 * period : 0;
+        return Math.Max(forRecords, whole.Bytes > WholeCheckpoint.PieceBytes ? interval : 0);
     });
 
     /// <summary>The longest of some times, in whole seconds.</summary>

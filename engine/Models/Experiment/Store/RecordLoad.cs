@@ -18,6 +18,10 @@ public sealed record RecordLoad(double Count, double RowBytes, double Reads, dou
     /// <summary>Rounded shares leave a difference below this between creations and deletions that are meant to be equal.</summary>
     private const double GrowthMin = 1e-12;
 
+    /// <summary>A new store has almost nothing to merge. So a ledger that grows is judged with the records that its load adds in this
+    /// time. The time is a choice, not a measurement; the horizon covers later ages.</summary>
+    public static Duration JudgedAge { get; } = Duration.FromSeconds(300);
+
     /// <summary>The records that a transaction deletes.</summary>
     public double Deletes { get; init; }
 
@@ -58,6 +62,10 @@ public sealed record RecordLoad(double Count, double RowBytes, double Reads, dou
     /// <summary>The scenario after so many more transactions of its load.</summary>
     public static ExperimentDefinition After(ExperimentDefinition experiment, double transactions) =>
         With(experiment, experiment.Workload.Accounts.AddedRecords + (transactions * CreatedBy(experiment)));
+
+    /// <summary>The scenario after <see cref="JudgedAge"/> under a load in transactions per second.</summary>
+    public static ExperimentDefinition AtJudgedAge(ExperimentDefinition experiment, double tps) =>
+        After(experiment, tps * JudgedAge.Seconds);
 
     /// <summary>The scenario with at least so many added records.</summary>
     public static ExperimentDefinition With(ExperimentDefinition experiment, double addedRecords)

@@ -26,9 +26,8 @@ public sealed record NodePorts
     /// <summary>The memory of the container.</summary>
     public required IMemoryPort Memory { get; init; }
 
-    /// <summary>Lends the memory of bodies; null to leave them to the garbage collector. Only for a business node: the log of a validator
-    /// and the archive of a slim node keep bodies without sharing them. A network that keeps a message after it has accepted it must
-    /// share its bodies.</summary>
+    /// <summary>Lends the memory of bodies; null to leave them to the garbage collector. A log, an archive or a network that keeps a
+    /// body after it has accepted it must share that body.</summary>
     public BodyPool? Bodies { get; init; }
 
     /// <summary>The clock.</summary>

@@ -160,14 +160,6 @@ internal sealed class ProbeCounter : IDisposable
             _isRecommending = isRunning;
     }
 
-    /// <summary>Takes back the probes of a search for a design that has ended, and whose result is not used. How far it came depends on
-    /// timing, and the effort of a study must not.</summary>
-    public void ForgetRecommendation()
-    {
-        lock (_lock)
-            _spent.Remove(ProbePurpose.Recommendation);
-    }
-
     /// <summary>Reports that the study is complete.</summary>
     public void Ended()
     {

@@ -12,64 +12,45 @@ namespace Aurigraph.Studies.Capacity;
 
 /// <summary>Searches a design for a study in which no scenario carries the load: the recommendation of <c>plan</c> from the machines
 /// of the catalog, which survives the loss of any one of them.</summary>
-/// <remarks>Its runs are long and follow one another, so it begins as soon as early knees rule out the planned load. If the finished
-/// study disagrees with them, that search is discarded.</remarks>
-internal sealed class RecommendedDesign : IAsyncDisposable
+/// <param name="settings">The service level and the horizon.</param>
+/// <param name="jobs">Runs the simulations.</param>
+/// <param name="tally">Counts the simulations.</param>
+internal sealed class RecommendedDesign(CapacitySettings settings, IJobRunner jobs, ProbeCounter tally)
 {
     private static readonly string[] NewNetwork =
         ["workload.client.protocol=grpc-batch", "storage.state=memory", "storage.checkpointInterval=5s", "storage.nonces=ordered"];
 
-    private readonly IReadOnlyList<LoadedScenario> _scenarios;
-    private readonly CapacitySettings _settings;
-    private readonly IJobRunner _jobs;
-    private readonly ProbeCounter _tally;
-    private readonly HeadStart<LoadedScenario, Outcome> _early;
-
-    /// <summary>Begins to wait for early knees.</summary>
-    /// <param name="scenarios">The scenarios, in the order in which a study prefers them as its subject.</param>
-    /// <param name="settings">The service level and the horizon.</param>
-    /// <param name="jobs">Runs the simulations.</param>
-    /// <param name="tally">Knows the early knees, and counts the simulations.</param>
-    /// <param name="cancellation">Cancels the early search.</param>
-    public RecommendedDesign(IReadOnlyList<LoadedScenario> scenarios, CapacitySettings settings, IJobRunner jobs, ProbeCounter tally,
-        CancellationToken cancellation)
-    {
-        (_scenarios, _settings, _jobs, _tally) = (scenarios, settings, jobs, tally);
-        _early = new HeadStart<LoadedScenario, Outcome>(GuessSubjectAsync, SearchAsync, cancellation);
-    }
-
-    /// <summary>Returns a finished study with the search, if it needs one.</summary>
+    /// <summary>Searches a design for the planned load of a scenario.</summary>
+    /// <param name="subject">The scenario; its planned load is above 0.</param>
+    /// <param name="display">Is told why there is no design; null for nobody.</param>
+    /// <param name="cancellation">Cancels the search.</param>
+    /// <returns>Null if the search is not possible.</returns>
     /// <exception cref="UnsafeProbeException">A simulation violated a safety property.</exception>
     /// <exception cref="OperationCanceledException">The search was cancelled.</exception>
-    public async Task<CapacityStudy> AddToAsync(CapacityStudy study, IProgressDisplay? display, CancellationToken cancellation)
+    public async Task<Found?> FindAsync(LoadedScenario subject, IProgressDisplay? display, CancellationToken cancellation)
     {
-        ScenarioCapacity subject = study.Subject!;
-        double planned = subject.Experiment.Workload.PeakRate;
-        LoadedScenario? scenario = !_settings.PlansHardware || planned <= 0 || study.Scenarios.Any(s => s.Sustains(planned)) ? null
-            : _scenarios.First(s => s.Experiment.Name == subject.Name);
-        Outcome? outcome = await _early.TakeAsync(scenario).ConfigureAwait(false);
-        if (outcome is null)
-            _tally.ForgetRecommendation();
-        if (scenario is null)
-            return study;
-        outcome ??= await SearchAsync(scenario, cancellation).ConfigureAwait(false);
-        if (outcome.Answer is not { } answer)
+        LoadedScenario start = ForOrder(OnListedCores(subject));
+        tally.Recommending(isRunning: true);
+        try
         {
-            display?.Alert($"No design is recommended. {outcome.Problem}.");
-            return study;
+            PlanAnswer answer = await SearchFrom(start, cancellation).FindOrderAsync().ConfigureAwait(false);
+            // After its deadline, a search returns what it has.
+            cancellation.ThrowIfCancellationRequested();
+            string? text = (answer.Order?.Design ?? answer.Nearest) is { } design
+                ? DesignFile.TextOfStudy(start, DesignFile.Read(start, design, "recommended")) : null;
+            PlanChange[] assumed = Assumed(subject.Experiment, start.Experiment);
+            return new Found(answer with { Assumed = assumed }, [.. start.Overrides.Skip(subject.Overrides.Count)], text);
         }
-        Plan? design = answer.Order?.Design ?? answer.Nearest;
-        return study with
+        catch (CapacityException problem)
         {
-            Search = answer with { Assumed = Assumed(scenario.Experiment, outcome.Start.Experiment) },
-            SearchedWith = [.. outcome.Start.Overrides.Skip(scenario.Overrides.Count)],
-            SearchedScenario = design is null ? null
-                : DesignFile.TextOfStudy(outcome.Start, DesignFile.Read(outcome.Start, design, "recommended")),
-        };
+            display?.Alert($"No design is recommended. {problem.Message}.");
+            return null;
+        }
+        finally
+        {
+            tally.Recommending(isRunning: false);
+        }
     }
-
-    /// <inheritdoc/>
-    public ValueTask DisposeAsync() => _early.DisposeAsync();
 
     /// <summary>The keys that <see cref="ForOrder"/> and <see cref="OnListedCores"/> have changed.</summary>
     private static PlanChange[] Assumed(ExperimentDefinition stated, ExperimentDefinition completed)
@@ -102,7 +83,7 @@ internal sealed class RecommendedDesign : IAsyncDisposable
 
     /// <summary>The scenario with those of some overrides whose keys the user has not fixed; null if that is not valid.</summary>
     private LoadedScenario? Changed(LoadedScenario scenario, string[] overrides) => DesignFile.Changed(scenario,
-        overrides.Where(setting => !_settings.Fixed.Any(key => PlanRules.Covers(key, setting.Split('=')[0]))).ToList());
+        overrides.Where(setting => !settings.Fixed.Any(key => PlanRules.Covers(key, setting.Split('=')[0]))).ToList());
 
     /// <summary>The table of the four options describes the old servers of their owners, and no machine on the list is one of those. A
     /// table that the user has set on the command line or scaled stays.</summary>
@@ -113,58 +94,21 @@ internal sealed class RecommendedDesign : IAsyncDisposable
         return (isOfOwners ? Changed(scenario, ["costs=epyc-milan-ssd"]) : null) ?? scenario;
     }
 
-    /// <summary>A run keeps its slot to its end. So unless a slot is spare, the search lets the first knees go first.</summary>
-    private async Task<LoadedScenario?> GuessSubjectAsync(CancellationToken cancellation)
+    private PlanRun SearchFrom(LoadedScenario start, CancellationToken cancellation)
     {
-        if (!_settings.PlansHardware)
-            return null;
-        if (_jobs.Slots > _scenarios.Count && SubjectInNeed() is { } calculated)
-            return calculated;
-        await _tally.FirstKnees.WaitAsync(cancellation).ConfigureAwait(false);
-        return SubjectInNeed();
-    }
-
-    /// <summary>The probable subject, if all early knees are below its planned load.</summary>
-    private LoadedScenario? SubjectInNeed()
-    {
-        double? KneeOf(LoadedScenario scenario) => _tally.KneeOf(scenario.Experiment.Name)?.Tps;
-        LoadedScenario subject = _scenarios.FirstOrDefault(s => KneeOf(s) > 0) ?? _scenarios[0];
-        return _scenarios.All(s => KneeOf(s) < subject.Experiment.Workload.PeakRate) ? subject : null;
-    }
-
-    private async Task<Outcome> SearchAsync(LoadedScenario subject, CancellationToken cancellation)
-    {
-        LoadedScenario scenario = ForOrder(OnListedCores(subject));
         var rules = new PlanRules
         {
             Survive = LossUnit.Host,
             Machines = MachineFiles.OfCatalog(),
-            Fixed = ["deployment.containers[*].follow", .. _settings.Fixed],
+            Fixed = ["deployment.containers[*].follow", .. settings.Fixed],
             Kept = Enum.GetValues<Safeguard>(),
-            Horizon = _settings.Horizon,
+            Horizon = settings.Horizon,
             Deadline = cancellation,
         };
-        var probes = new SimulatedProbes(new YieldingRunner(_jobs), _tally) { Purpose = ProbePurpose.Recommendation };
-        var target = new PlanTarget(TracePeak.Rate(scenario.Experiment.Workload), _settings.Conditions);
-        var search = new PlanRun(scenario, target, rules, probes);
-        _tally.Recommending(isRunning: true);
-        try
-        {
-            PlanAnswer answer = await search.FindOrderAsync().ConfigureAwait(false);
-            // After its deadline, a search returns what it has.
-            cancellation.ThrowIfCancellationRequested();
-            return new Outcome(scenario, answer, null);
-        }
-        catch (CapacityException problem)
-        {
-            return new Outcome(scenario, null, problem.Message);
-        }
-        finally
-        {
-            _tally.Recommending(isRunning: false);
-        }
+        var target = new PlanTarget(TracePeak.Rate(start.Experiment.Workload), settings.Conditions);
+        return new PlanRun(start, target, rules, new SimulatedProbes(jobs, tally) { Purpose = ProbePurpose.Recommendation });
     }
 
-    /// <summary>The scenario from which a search started, and its answer or why it has none.</summary>
-    private sealed record Outcome(LoadedScenario Start, PlanAnswer? Answer, string? Problem);
+    /// <summary>The answer of a search, the overrides that completed its scenario, and the text of its design if it has one.</summary>
+    public sealed record Found(PlanAnswer Answer, IReadOnlyList<string> With, string? Text);
 }

@@ -82,16 +82,11 @@ public sealed class StudyRun
         try
         {
             searches = await SearchSet.BeginAsync(order, _scenarios, _probes, cancellation).ConfigureAwait(false);
-            var design = new RecommendedDesign(_claims.MostClaimedFirst(_scenarios), searches.Order.Settings, _jobs, _tally, stop.Token);
-            await using (design.ConfigureAwait(false))
-            {
-                Task<ScenarioCapacity[]> answers = Task.WhenAll(_scenarios.Zip(searches.Searches,
-                    (scenario, search) => Stopping(AnswerAsync(searches, scenario, search, stop.Token), stop)));
-                await AnnounceVerdictAsync(searches, answers).ConfigureAwait(false);
-                CapacityStudy study = Study(searches, await answers.ConfigureAwait(false));
-                study = await ExplainAsync(study, searches.Order, cancellation).ConfigureAwait(false);
-                return await design.AddToAsync(study, display, cancellation).ConfigureAwait(false);
-            }
+            Task<ScenarioCapacity[]> answers = Task.WhenAll(_scenarios.Zip(searches.Searches,
+                (scenario, search) => Stopping(AnswerAsync(searches, scenario, search, stop.Token), stop)));
+            await AnnounceVerdictAsync(searches, answers).ConfigureAwait(false);
+            CapacityStudy study = Study(searches, await answers.ConfigureAwait(false));
+            return await ExplainAsync(study, searches.Order, display, cancellation).ConfigureAwait(false);
         }
         catch (OperationCanceledException) when (cancellation.IsCancellationRequested)
         {
@@ -144,13 +139,18 @@ public sealed class StudyRun
     /// <summary>These probes let the search for a first knee go first.</summary>
     private SimulatedProbes ProbesFor(ProbePurpose purpose) => new(_yielding, _tally) { Purpose = purpose };
 
-    /// <summary>Adds the steps and the cases of the subject, and why it differs from the first scenario. If the subject is the first, the
-    /// second takes its place.</summary>
-    private async Task<CapacityStudy> ExplainAsync(CapacityStudy study, StudyRequest order, CancellationToken cancellation)
+    /// <summary>Adds the steps, the cases and the recommended design of the subject, and why it differs from the first scenario. If the
+    /// subject is the first, the second takes its place in that contrast.</summary>
+    private async Task<CapacityStudy> ExplainAsync(
+        CapacityStudy study, StudyRequest order, IProgressDisplay? display, CancellationToken cancellation)
     {
         ScenarioCapacity subject = study.Subject!;
         int place = _scenarios.Index().First(s => s.Item.Experiment.Name == subject.Name).Index;
-        bool isSolved = study.Scenarios.Any(s => s.Sustains(subject.Experiment.Workload.PeakRate));
+        double planned = subject.Experiment.Workload.PeakRate;
+        bool isSolved = study.Scenarios.Any(s => s.Sustains(planned));
+        Task<RecommendedDesign.Found?> design = isSolved || planned <= 0 || !order.Settings.PlansHardware
+            ? Task.FromResult<RecommendedDesign.Found?>(null)
+            : new RecommendedDesign(order.Settings, _jobs, _tally).FindAsync(_scenarios[place], display, cancellation);
         Task<StepToTarget[]> steps = isSolved ? Task.FromResult<StepToTarget[]>([]) : DesignsFor(_scenarios[place], order.Settings)
             .StepsAsync(subject, step => _tally.Announce("step", CapacityReport.EarlyStep(step)), cancellation);
         Task<ScenarioContrast?> contrast = _scenarios.Count < 2 || study.Scenarios[0].Knee is not { Mid: > 0 } knee
@@ -158,7 +158,9 @@ public sealed class StudyRun
                 .FindAsync(_scenarios[0], knee.Mid, _scenarios[Math.Max(1, place)], cancellation);
         Task<StudyCase[]> cases = new CaseStudy(_scenarios[place], subject, order.Settings, ProbesFor(ProbePurpose.Cases))
             .FindAsync(order.Questions, row => _tally.Announce("case", CapacityReport.EarlyCase(row)), cancellation);
-        await Task.WhenAll(steps, contrast, cases).ConfigureAwait(false);
+        await Task.WhenAll(design, steps, contrast, cases).ConfigureAwait(false);
+        if (await design.ConfigureAwait(false) is { } found)
+            study = study with { Search = found.Answer, SearchedWith = found.With, SearchedScenario = found.Text };
         study = study with
         {
             Steps = await steps.ConfigureAwait(false),

@@ -2,7 +2,7 @@ using System.Globalization;
 
 namespace Aurigraph.Storage.States;
 
-/// <summary>How a RocksDB database is opened; docs/internals/storage.md has the reasons.
+/// <summary>How a RocksDB database is opened.
 /// <para>Memory: data, index and filter blocks share one cache of a fixed size. Indexes and filters are partitioned, and a lookup needs one
 /// partition of each. Without partitions they would grow with the file, and one that does not fit the cache would be read completely for
 /// every lookup.</para>

@@ -17,6 +17,7 @@ public sealed class QueryRecorder(RunWindow window, CommitRecorder? commits)
     private long _due;
     private long _answeredInWindow;
     private long _refused;
+    private Duration? _firstHalfMax;
     private Waiting _givenUp = new(LatencyHistogram.Range, 0);
 
     /// <summary>Records a step of some queries.</summary>
@@ -44,7 +45,10 @@ public sealed class QueryRecorder(RunWindow window, CommitRecorder? commits)
         Waiting[] unanswered = [_givenUp, new(Since(window.End, end), _due - _latency.Count - _refused - _givenUp.Count)];
         var latency = new CensoredLatencies(_latency, Array.FindAll(unanswered, waiting => waiting.Count > 0));
         return new QueryFigures(
-            _due / seconds, _answeredInWindow / seconds, _refused, latency.ToDistribution(), _staleness.ToDistribution());
+            _due / seconds, _answeredInWindow / seconds, _refused, latency.ToDistribution(), _staleness.ToDistribution())
+        {
+            FirstHalfMaxMs = end < window.End ? null : _firstHalfMax?.Milliseconds,
+        };
     }
 
     private static Duration Since(VirtualTime then, VirtualTime now) => VirtualTime.Max(then, now) - then;
@@ -55,7 +59,10 @@ public sealed class QueryRecorder(RunWindow window, CommitRecorder? commits)
         for (long from = 0; from < group.Count; from += size)
         {
             long count = Math.Min(size, group.Count - from);
-            _latency.Record(Since(group.DueAt(from + ((count - 1) / 2)), now), count);
+            VirtualTime due = group.DueAt(from + ((count - 1) / 2));
+            _latency.Record(Since(due, now), count);
+            if (due < window.End - (window.Length / 2))
+                _firstHalfMax = Duration.Max(_firstHalfMax ?? Duration.Zero, Since(due, now));
         }
         if (commits is not null)
             _staleness.Record(commits.StalenessOf(applied, now), group.Count);

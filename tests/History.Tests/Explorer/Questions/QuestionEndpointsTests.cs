@@ -55,6 +55,7 @@ public sealed class QuestionEndpointsTests(ExplorerFixture explorer) : IClassFix
     [InlineData("{")]
     [InlineData("{\"seeds\": 0}")]
     [InlineData("{\"fixed\": null}")]
+    [InlineData("{\"version\": 2}")]
     public async Task Damaged_terms_of_a_study_are_named_with_a_remedy(string terms)
     {
         await File.WriteAllTextAsync(Path.Combine(explorer.Folder, "two", "terms.json"), terms);

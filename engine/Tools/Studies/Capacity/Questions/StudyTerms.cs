@@ -19,9 +19,13 @@ public sealed record StudyTerms
     /// <summary>The name of the file with the scenario that the study is about. It refers to no other file.</summary>
     public const string ScenarioFileName = "scenario.yaml";
 
+    private const int CurrentVersion = 1;
     private const long BytesMax = 100_000;
 
     private static readonly JsonSerializerOptions Format = new(JsonSerializerDefaults.Web) { RespectNullableAnnotations = true };
+
+    /// <summary>The version of the file's format.</summary>
+    public int Version { get; init; } = CurrentVersion;
 
     /// <summary>The conditions, as <c>--slo</c> takes them; null to derive them from the scenario.</summary>
     public string? ServiceLevel { get; init; }
@@ -79,6 +83,8 @@ public sealed record StudyTerms
         try
         {
             StudyTerms? terms = JsonSerializer.Deserialize<StudyTerms>(InputFile.ReadText(file, BytesMax), Format);
+            if (terms?.Version > CurrentVersion)
+                throw new QuestionException($"{FileName} of the study is from a later release; use that one, or run the study again");
             bool isInRange = terms is { Seeds: null or (>= 1 and <= CapacitySettings.SeedsMax), HorizonSeconds: null or > 0 };
             return isInRange && terms!.Fixed.All(key => key is not null) ? terms : throw new QuestionException(Damaged);
         }
