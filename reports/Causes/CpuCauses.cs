@@ -42,9 +42,9 @@ internal sealed class CpuCauses(Evidence run, string finding, ResourceUse? use)
     private Diagnosis MoreCores(Container[] here, bool isHost)
     {
         int nodes = here.Sum(c => c.Nodes.Count);
-        // More cores stay idle unless contracts may use them.
+        // More cores stay idle unless contracts may use them, and more threads only compete for the cores that are full.
         if (use?.Largest == WorkKind.Contracts && !isHost && here[0].Cores >= nodes * Scenario.ApplyParallelism)
-            return Apply(here[0]);
+            return Apply(here[0], full: run.Peers(here));
         // Validators and business nodes all execute every contract, so those with hardly more cores would be next.
         double enough = run.Factor * here[0].Cores / here[0].Nodes.Count;
         Container[] peers = use?.Largest == WorkKind.Contracts && !isHost
@@ -75,8 +75,8 @@ internal sealed class CpuCauses(Evidence run, string finding, ResourceUse? use)
         ]);
     }
 
-    /// <summary>For a node that is slow at applying entries.</summary>
-    public Diagnosis Apply(Container container)
+    /// <summary>For a node that is slow at applying entries. Containers whose cores are full get more of them in any case.</summary>
+    public Diagnosis Apply(Container container, Container[]? full = null)
     {
         var store = StoreModel.Of(Scenario, container);
         bool reads = use is null ? store.ReadSecondsPerTransaction > store.ExecuteSecondsPerTransaction
@@ -91,7 +91,7 @@ internal sealed class CpuCauses(Evidence run, string finding, ResourceUse? use)
         int lanes = Math.Min(ParallelismMax, Scenario.ApplyParallelism * run.Factor);
         if (WithoutThreads(store) is { } serial)
             return serial;
-        Container[] few = [.. Executing.Where(c => c.Cores < lanes * c.Nodes.Count)];
+        Container[] few = [.. Executing.Where(c => c.Cores < lanes * c.Nodes.Count).Union(full ?? [])];
         return Evidence.Found(CauseKinds.Apply,
             $"{finding} A node applies {NumberFormat.Plural(store.Parallelism, "transaction")} at a time, and each takes "
                 + $"{NumberFormat.Short(store.ApplyNs / 1e3)} µs on average.",

@@ -19,6 +19,17 @@ public sealed class OneVerdictTests
         Assert.Contains(reason, verdict, StringComparison.Ordinal);
     }
 
+    [Theory]
+    [InlineData("workload.accounts.count=1M", "6 s")]
+    [InlineData("workload.mix=[{name: issue, share: 100%, records: {creates: 1, size: 1KB}}]", "60 s")]
+    public void A_run_with_bursts_must_last_until_large_checkpoints_have_met_them(string state, string needed)
+    {
+        string[] changes =
+            [state, "storage={state: memory, checkpointInterval: 3s}", "workload.arrival={burst: {factor: 2, on: 500ms, off: 1500ms}}"];
+
+        Assert.Contains($"but the measurement needs {needed}", VerdictOf(Run(changes), changes), StringComparison.Ordinal);
+    }
+
     [Fact]
     public void A_load_that_passes_every_check_is_sustained() =>
         Assert.StartsWith("small sustained", VerdictOf(Run()), StringComparison.Ordinal);

@@ -177,6 +177,16 @@ public sealed class RemedyTests
     }
 
     [Fact]
+    public void Cores_that_contracts_help_to_fill_get_more_cores_with_their_threads()
+    {
+        Diagnosis found = Run("workload.mix=[{ name: call, share: 100%, cpu: 250us }]", "costs.verifySignature=160us",
+            "crypto.verify=ingress", "workload.client.protocol=grpc", "workload.stages[0].rate=3800/s").Diagnosis!;
+
+        Assert.StartsWith("The cores of business", found.Cause, StringComparison.Ordinal);
+        Assert.Equal(["node.applyParallelism=2", "deployment.containers[1].cores=4"], found.Remedy.Overrides);
+    }
+
+    [Fact]
     public void A_hot_record_is_not_called_an_account() => Assert.Contains("changes one record", Run(
         "workload.mix=[{ name: update, share: 100%, writes: 0, cpu: 2ms, records: { changes: 1, size: 100B } }]",
         "workload.accounts.skew={ zipf: 2 }", "node.applyParallelism=2").Diagnosis!.Cause, StringComparison.Ordinal);

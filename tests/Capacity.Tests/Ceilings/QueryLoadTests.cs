@@ -56,7 +56,7 @@ public sealed class QueryLoadTests
     public void A_window_that_ends_in_a_peak_fails_the_queries_only_if_each_peak_leaves_a_longer_queue(double share, bool keepsUp)
     {
         double ceiling = CeilingLadder.Of(Read(Http).Experiment!).First(c => c.Resource == Resources.AdmissionCpu).Tps;
-        ExperimentDefinition experiment = Read(Http, "warmup=4s", "duration=8s",
+        ExperimentDefinition experiment = Read(Http, "warmup=3s", "duration=9s",
             "workload.arrival={rates: [1, 1, 1, 5, 1, 1, 1, 5, 1, 1, 1, 5], step: 1s}").Experiment!;
 
         QueryFigures queries = Given.Run(experiment, share * ceiling).Queries!;

@@ -16,20 +16,22 @@ public static class LoadPeriods
     /// <summary>Extends a window to whole periods; an even load has none.</summary>
     public static Duration Whole(Workload load, Duration window) => Of(load) is { } period ? RoundedUp(window, period) : window;
 
-    /// <summary>Extends a window to whole periods, and further until the load and the whole checkpoints repeat together. A checkpoint
-    /// delays far more transactions if it meets a peak, so the window must hold such meetings as often as a long run does.</summary>
-    internal static Duration WholeCycles(ExperimentDefinition design, Duration window)
+    /// <summary>Extends a window to whole cycles, and to two periods if those are short.</summary>
+    internal static Duration WholeCycles(ExperimentDefinition design, Duration window) => Of(design.Workload) is not { } period ? window
+        : RoundedUp(period <= RepeatedMax ? Duration.Max(window, period * 2L) : window, Cycle(design, period));
+
+    /// <summary>The time after which a periodic load and the whole checkpoints repeat together. A checkpoint delays far more transactions
+    /// if it meets a peak, so a window must hold such meetings as often as a long run does. Records bring checkpoints forward, so then the
+    /// two drift past each other and never repeat.</summary>
+    internal static Duration Cycle(ExperimentDefinition design, Duration period)
     {
-        if (Of(design.Workload) is not { } period)
-            return window;
-        if (period <= RepeatedMax)
-            window = Duration.Max(window, period * 2L);
         if (design.Storage is not { WritesWholeCheckpoints: true, CheckpointInterval: { } interval })
-            return RoundedUp(window, period);
+            return period;
+        bool drifts = design.RecordLimits().HasRecords;
         Duration cycle = period;
-        while (cycle.Nanoseconds % interval.Nanoseconds != 0 && cycle + period <= CycleMax)
+        while ((drifts || cycle.Nanoseconds % interval.Nanoseconds != 0) && cycle + period <= CycleMax)
             cycle += period;
-        return RoundedUp(window, cycle);
+        return cycle;
     }
 
     /// <summary>The time after which a probe's load repeats; null if it is even.</summary>

@@ -92,7 +92,7 @@ public sealed record ProbeLength(Duration Warmup, Duration FirstLook, Duration L
 
     /// <summary>The seconds in which a run meets a whole checkpoint, or two checkpoints with changed records: the first has only the
     /// changes since the load began. A checkpoint that is a single write disturbs nothing, and does not count.</summary>
-    private static double ToMeetCheckpoints(ExperimentDefinition design, double tps) => design.Deployment.Containers.Max(container =>
+    internal static double ToMeetCheckpoints(ExperimentDefinition design, double tps) => design.Deployment.Containers.Max(container =>
     {
         if (WholeCheckpoint.Of(design, container) is not { Interval.Seconds: var interval } whole)
             return 0;

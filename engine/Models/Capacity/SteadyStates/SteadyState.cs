@@ -58,6 +58,9 @@ public sealed class SteadyState
     // The shortest window in which a load can pass.
     private readonly double _leastSeconds;
 
+    // The window that a run needs to show its peaks together with checkpoints; null for a probe, whose length provides for that.
+    private readonly Duration? _cycle;
+
     private SteadyState(ExperimentDefinition experiment, RunResult result, ProbeLength? length)
     {
         _series = result.Steadiness ?? throw new ArgumentException("The result has no steadiness series.", nameof(result));
@@ -66,6 +69,8 @@ public sealed class SteadyState
         _calls = length is null ? RareCalls.Of(experiment, new PlanTarget(Stated, experiment.Thresholds)) : length.Calls;
         _from = _series.SamplesBefore(experiment.Warmup);
         _leastSeconds = (length?.Least ?? experiment.Duration).Seconds;
+        if (length is null && _period is { } period && Stated > 0 && ProbeLength.ToMeetCheckpoints(experiment, Stated) > 0)
+            _cycle = LoadPeriods.Cycle(experiment, period);
     }
 
     private double Seconds => _experiment.Duration.Seconds;
@@ -223,9 +228,11 @@ public sealed class SteadyState
             : Passes with { IsDoubtful = FillTrend.MayBeGrowing(_series.Fills, _from) };
     }
 
-    /// <summary>The window has a whole period of the load, and enough rare calls.</summary>
+    /// <summary>The window has a whole cycle of the load, and enough rare calls.</summary>
     private SteadyVerdict EnoughSeen() =>
         _experiment.Duration < _period ? Undecided("the measurement is shorter than one period of the bursts")
+        : _cycle is { Seconds: var cycle } && Seconds < cycle
+            ? Undecided($"the measurement needs {NumberFormat.Span(cycle)} to show checkpoints that meet a burst")
         : _calls is { } calls && Seconds < calls.SecondsToPass ? Undecided(calls) : Passes;
 
     private SteadyVerdict Undecided(RareCalls calls) =>
