@@ -18,8 +18,8 @@ public sealed class MeasuredCauseTests
         "workload.mix=[{ name: pay, share: 99.8% }, { name: scan, share: 0.2%, size: 8MB }]")]
     [InlineData("kinds.pay.finality.p95 < 50ms", "apply", "`settle` needs 200 ms", "duration=6s", Light,
         "workload.mix=[{ name: pay, share: 99.8% }, { name: settle, share: 0.2%, cpu: 200ms }]")]
-    [InlineData("queries.latency.p95 < 50ms", "batch-delay", "executes batches", "duration=4s", Light, "batching.maxDelay=1s",
-        "workload.mix=[{ name: call, share: 100%, cpu: 500us }]", "workload.queries.perTransaction=1")]
+    [InlineData("queries.latency.p95 < 50ms", "batch-delay", "executes batches", "duration=4s", "drain=2s", Light,
+        "batching.maxDelay=1s", "workload.mix=[{ name: call, share: 100%, cpu: 500us }]", "workload.queries.perTransaction=1")]
     [InlineData("finality.p50 < 30ms", "latency", "between nodes", "warmup=1s", "network.default.latency=15ms")]
     [InlineData("finality.p50 < 30ms", "latency", "between client and node", "workload.client.latency=40ms")]
     [InlineData("finality.mean < 20ms", "disk-writes", "syncs", "warmup=1s", "costs.diskSyncLatency=20ms")]

@@ -11,7 +11,7 @@ public sealed class MetricTableTests
     // of its hosts. The metrics of kinds have no fixed names.
     private static readonly string[] NotMeasured =
         ["seed", "slowdown", "applicationVersion", "operations.clients", "steadiness", "projectedBottleneck", "projectionBasis", "delays",
-            "modelIntervals", "cluster", "kinds"];
+            "modelIntervals", "cluster", "kinds", "queries.firstHalfMaxMs"];
 
     // Series are written to separate files.
     private static readonly Type[] Series = [typeof(TimelineRow), typeof(PercentilePoint), typeof(ElectionRow), typeof(LeaderSpan),
