@@ -52,7 +52,8 @@ internal sealed class ScenarioOverride
         if (!TakesPath(_text[..equals].Trim()))
             return root;
         string written = _text[(equals + 1)..];
-        SourceNode? value = written.Trim().Length == 0 ? Scalar("") : YamlTree.Load(written, _written.File, _context.Errors);
+        // As a whole document, a null would count as an empty file.
+        SourceNode? value = Scalar(written.Trim()) is { IsNull: true } none ? none : YamlTree.Load(written, _written.File, _context.Errors);
         return value is null ? root : SetAndNote(root, value);
     }
 

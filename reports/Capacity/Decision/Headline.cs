@@ -41,7 +41,7 @@ internal static class Headline
             return $"{Sustains(standing, all)} The scenario plans no load to compare that with.";
         string planned = $"the planned {NumberFormat.Count(need)} TPS";
         string first = chosen.Decision.Verdict == GoVerdict.Go ? $"Roll out {chosen.Label}: it sustains {planned}."
-            : $"{chosen.Label} sustains {planned}, but meet the conditions below before you roll it out.";
+            : $"{chosen.Label} sustains {planned}. Before you roll it out, meet the conditions below.";
         string limit = chosen.Capacity.Knee is null ? "" : $" Its limit is about {LoadWords.About(standing.Tps)} TPS.{WithAge(standing)}";
         Standing[] failing = [.. all.Where(s => s.Misses && s != standing)];
         return first + limit + (failing.Length == 0 ? "" : $" Do not roll out {Names(failing)}.");

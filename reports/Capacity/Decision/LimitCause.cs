@@ -42,10 +42,12 @@ internal static class LimitCause
             named += " That includes the time for answering queries.";
         if (first.Resource is Resources.DiskBandwidth or Resources.StreamDisk)
             return $"{named} {DiskCause.Of(scenario.Experiment, ResourcePlace.Parse(first.Where).Id)}".TrimEnd();
-        return scenario.Gains is [var most, ..] && most.Gain > 0
-            ? $"{named} If that limit is raised by {NumberFormat.Percent(most.Factor - 1)}, " +
-                $"throughput rises by {NumberFormat.Percent(most.Gain)}."
-            : named;
+        if (scenario.Gains is not [{ Gain: > 0 } most, ..])
+            return named;
+        string raised = limit.Resources.Count == 1 ? "that limit is"
+            : most.Resources is [var only] ? $"only the limit of the {CapacityWords.Resource(only)} is" : "those limits are";
+        return $"{named} If {raised} raised by {NumberFormat.Percent(most.Factor - 1)}, "
+            + $"throughput rises by {NumberFormat.Percent(most.Gain)}.";
     }
 
     private static string Above(KneeLimit limit) => limit.EndedBy.Length > 0 ? $" At a slightly higher load, {Closed(limit.EndedBy)}" : "";

@@ -35,7 +35,7 @@ public sealed class QuestionTests
     [InlineData("storage.cahce=1GB", "did you mean `storage.cache`?")]
     [InlineData("finality=1s", "--slo")]
     [InlineData("disk", "a word and a value were expected")]
-    [InlineData("regions=6", "from 1 to 5")]
+    [InlineData("regions=0", "a whole number from 1")]
     [InlineData("validator-nodes=many", "a whole number")]
     [InlineData("store=levledb", "did you mean `leveldb`?")]
     [InlineData("memory=", "a word and a value were expected")]
@@ -46,7 +46,9 @@ public sealed class QuestionTests
     [InlineData("signatures=dilithium5", "`ml-dsa-87` for level 5")]
     [InlineData("contract=20us", "its own kinds of transactions")]
     [InlineData("regions=3", "put validators=3 before this word")]
+    [InlineData("regions=6", "ask for regions=5")]
     [InlineData("network=wan-3-regions", "enough containers or hosts")]
+    [InlineData("storage.checkpointInterval=null", "the key has no value")]
     [InlineData("storage.cache=1GB", "changes nothing")]
     [InlineData("store=leveldb,storage.cache=1GB,cores=4", "changes nothing")]
     public void A_question_that_does_not_suit_the_scenario_says_why(string text, string cause)
@@ -177,10 +179,22 @@ public sealed class QuestionTests
     [Fact]
     public void A_row_says_what_it_changes_with_nodes_and_cores() => Assert.Equal(
         [
-            "the validators from 1 node in 1 container to 3 nodes in 3 containers", "the cores from 4 to 8",
+            "the validators from 1 node in 1 container to 3 nodes in 3 containers", "the total cores from 4 to 8",
             "`crypto.scheme` from ed25519 to none",
         ],
         Effect("validators=3,signatures=none").Changes());
+
+    [Fact]
+    public void A_row_says_what_a_transaction_then_does_with_records() =>
+        Assert.Contains("the records per transaction from none to 1 created and 0 changed", Effect("records=1KB").Changes());
+
+    [Fact]
+    public void A_row_warns_if_fewer_validators_may_fail()
+    {
+        string three = Small.Replace("role: validator,", "role: validator, count: 3,", StringComparison.Ordinal);
+
+        Assert.Contains("The ledger then tolerates the loss of 0 validators instead of 1.", Effect("validators=2", three).Warnings());
+    }
 
     [Fact]
     public void A_row_repeats_new_warnings_and_says_if_the_caches_ignore_new_memory()

@@ -189,8 +189,9 @@ public sealed class DesignJudge(IProbeRunner runner, CapacitySettings settings, 
 
     private ScenarioCapacity WithoutKnee(Probe idle) => idle.Outcome switch
     {
-        SteadyOutcome.MissesServiceLevel =>
-            Without(CapacityOutcome.MissesWhenIdle, Text($"even at {idle.Rate:0.#} transactions per second, {idle.Reason}")),
+        SteadyOutcome.MissesServiceLevel => Without(CapacityOutcome.MissesWhenIdle,
+            Text($"even at {idle.Rate:0.#} transactions per second, {idle.Reason}")
+            + (FarLeaders.Of(design) is null ? "" : " with the leader in the slowest region")),
         SteadyOutcome.Unsettled => Without(CapacityOutcome.NotSteady,
             Text($"even at {idle.Rate:0.#} transactions per second there is no steady state: {idle.Reason}")),
         _ => throw new CapacityException(design.Name,

@@ -10,11 +10,14 @@ namespace Aurigraph.Capacity.Search;
 /// passed.</para>
 /// <para>An overloaded network usually keeps up with about as much as it can sustain, and an overload shows within seconds. So the search
 /// begins a little above its guess. If that load fails, it tries one just below the throughput that it saw, which makes two probes in the
-/// usual case. A heavy overload is first repeated as a mild one, because throughput may have collapsed under it.</para>
+/// usual case. That throughput is kept as <see cref="KneeBracket.Measured"/>, but only to compare variants of the design. A heavy overload
+/// is first repeated as a mild one, because throughput may have collapsed under it.</para>
 /// <para>If a failure shows no throughput, or the throughput has proved misleading, the search steps away until one load has passed and
 /// one has failed. It then bisects between them on a logarithmic scale.</para>
-/// <para>With rare calls, a probe near the knee may stay undecided. The search then closes in on such loads from both sides, and gives
-/// a range. The knee is still the highest load that passed.</para></summary>
+/// <para>Some loads have <see cref="RareCalls"/>: transactions that are seldom, but hold up all others for long. A probe near the knee may
+/// meet too few of them to decide. The search then closes in on the undecided loads from both sides, and gives a range. The knee is still
+/// the highest load that passed.</para>
+/// <para>A rate that is not known yet is null, and every comparison with it is false.</para></summary>
 /// <param name="probe">Tests one rate.</param>
 /// <param name="log">Records every probe.</param>
 /// <param name="resolution">The factor within which the knee is found; above 1.</param>
@@ -29,6 +32,7 @@ public sealed class KneeSearch(LoadProbe probe, ProbeLog log, double resolution)
     /// <summary>A range is not narrowed below this factor, because each probe in it is long.</summary>
     private const double RangeWidth = 1.8;
 
+    /// <summary>A search that has not ended by then gives the wider bracket that it has.</summary>
     private const int ProbesMax = 40;
 
     /// <summary>The most probes that follow a throughput. One that misleads would otherwise creep towards the knee.</summary>
@@ -127,7 +131,8 @@ public sealed class KneeSearch(LoadProbe probe, ProbeLog log, double resolution)
     {
         if (Throughput(passed, failed) is not { } throughput)
             return null;
-        // At the throughput itself, a queue never settles.
+        // At the throughput itself, a queue never settles, so the aim is a third of the resolution below it. A throughput that has
+        // collapsed to almost nothing says little, so one step lowers the load to a quarter at most.
         double aim = !IsMild(failed!, throughput) ? Math.Max(throughput * _overload, failed!.Rate / 4)
             : passed * resolution >= throughput ? passed!.Value * resolution : throughput / Math.Cbrt(resolution);
         return aim > (passed ?? 0) && aim < failed!.Rate ? aim : null;

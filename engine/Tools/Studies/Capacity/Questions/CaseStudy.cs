@@ -104,11 +104,13 @@ internal sealed class CaseStudy(LoadedScenario scenario, ScenarioCapacity found,
         return answer with { Remark = $"the containers that lack memory need {NumberFormat.Bytes(size.Bytes)} each{outcome}" };
     }
 
-    /// <summary>A limit that leaves each container as much room for the load as it had; null if all fit.</summary>
+    /// <summary>A limit that leaves each container as much room for the load as it had, but no more than its fixed memory again; null if
+    /// all fit.</summary>
     private static ByteCount? MemoryThatFits(ExperimentDefinition design, ExperimentDefinition unchanged)
     {
-        double RoomOf(Container container) => unchanged.Deployment.Containers.Where(old => old.Role == container.Role)
-            .Select(old => (double)(old.Memory - old.FixedMemory).Bytes).Append(LoadShare * container.FixedMemory.Bytes).Max();
+        double RoomBefore(NodeRole role) => unchanged.Deployment.Containers.Where(old => old.Role == role)
+            .Select(old => (double)(old.Memory - old.FixedMemory).Bytes).DefaultIfEmpty().Max();
+        double RoomOf(Container small) => Math.Clamp(RoomBefore(small.Role), LoadShare * small.FixedMemory.Bytes, small.FixedMemory.Bytes);
         double? bytes = design.Deployment.Containers.Where(c => !Fits(c)).Max(c => (double?)c.FixedMemory.Bytes + RoomOf(c));
         return bytes is null ? null : new ByteCount((long)Math.Ceiling(bytes.Value / MemoryStep) * MemoryStep);
     }
@@ -130,7 +132,8 @@ internal sealed class CaseStudy(LoadedScenario scenario, ScenarioCapacity found,
             ScenarioCapacity judged = await judge.JudgeAsync(cancellation).ConfigureAwait(false);
             if (judged.Knee is { } knee)
                 judged = judged with { Likely = LikelyRange.Of(variant.Experiment, variant.Reading.Draws!, knee.Mid) };
-            return new Answer(judged.Outcome == CapacityOutcome.DoesNotFit ? 0 : judged.RoundedTps, judged.Remark, judged);
+            string remedy = judged.Outcome == CapacityOutcome.MissesWhenIdle ? "; for a figure, allow more with --slo" : "";
+            return new Answer(judged.Outcome == CapacityOutcome.DoesNotFit ? 0 : judged.RoundedTps, judged.Remark + remedy, judged);
         }
         catch (CapacityException problem)
         {

@@ -47,6 +47,8 @@ internal static class NetworkWords
             return [];
         if (own.Length >= count)
             return Spread(scenario, [.. used.Union(own).Take(count)], count);
+        if (count > RegionsMax)
+            throw new QuestionException($"the catalog has distances for only {RegionsMax} regions; ask for regions={RegionsMax}");
         ScenarioReading distant = ScenarioReader.ReadClosed("quickstart", [count > 3 ? "network=wan-5-regions" : "network=wan-3-regions"]);
         return [.. Copied(distant, OfDistance), .. Spread(scenario, [.. RegionsOf(distant.Experiment!.Network).Take(count)], count)];
     }

@@ -1,3 +1,4 @@
+using Aurigraph.Capacity.Planning;
 using Aurigraph.Experiment;
 using Aurigraph.Runs;
 using Aurigraph.Scenarios;
@@ -18,10 +19,10 @@ internal sealed class QuestionEffect(LoadedScenario before, LoadedScenario after
     /// <summary>Every row leaves these out.</summary>
     private static readonly string[] Dropped = ["faults", "live.addresses"];
 
-    /// <summary>Each change as a phrase, such as "the cores from 128 to 320"; empty if the scenario already was as asked.</summary>
+    /// <summary>Each change as a phrase, such as "the regions from 1 to 3"; empty if the scenario already was as asked.</summary>
     public IReadOnlyList<string> Changes() =>
     [
-        .. Totals(before.Experiment.Deployment).Zip(Totals(after.Experiment.Deployment)).Where(pair => pair.First != pair.Second)
+        .. Totals(before).Zip(Totals(after)).Where(pair => pair.First != pair.Second)
             .Select(pair => $"{pair.First.What} from {pair.First.Total} to {pair.Second.Total}"),
         .. ScenarioDifference.SettingsBetween(before.Reading, after.Reading).Where(change => !Dropped.Contains(change.Keys[0]))
             .Select(change => Math.Max(change.From.Length, change.To.Length) > ValueLengthMax ? $"`{change.Keys[0]}`"
@@ -36,6 +37,9 @@ internal sealed class QuestionEffect(LoadedScenario before, LoadedScenario after
         List<string> added = [.. after.Reading.Warnings.Where(warning => known.Add(warning.Code)).Select(warning => warning.Text)];
         added.AddRange(IgnoredSettings.OfSimulation(after.Experiment).Except(IgnoredSettings.OfSimulation(before.Experiment))
             .Select(warning => warning.Text));
+        (int was, int left) = (LossesOf(before), LossesOf(after));
+        if (left < was)
+            added.Add($"The ledger then tolerates the loss of {Counted.Of(left, "validator")} instead of {was}.");
         if (after.Experiment.LooksUpState() && Most(after, c => c.Memory) > Most(before, c => c.Memory)
             && Most(after, c => c.StateCache) <= Most(before, c => c.StateCache))
         {
@@ -44,11 +48,18 @@ internal sealed class QuestionEffect(LoadedScenario before, LoadedScenario after
         return added;
     }
 
+    private static int LossesOf(LoadedScenario scenario) => Tolerance.OfQuorum(scenario.Experiment, LossUnit.Node);
+
+    /// <summary>What a mean transaction does with records; null if the load has none.</summary>
+    private static string? RecordsOf(LoadedScenario scenario) => RecordLoad.Of(scenario.Experiment) is not { } load ? null
+        : $"{NumberFormat.Number(load.Creates)} created and {NumberFormat.Number(load.Changes)} changed";
+
     private static ByteCount Most(LoadedScenario scenario, Func<Container, ByteCount> size) =>
         scenario.Experiment.Deployment.Containers.Max(size);
 
-    private static IEnumerable<(string What, string Total)> Totals(Deployment deployment)
+    private static IEnumerable<(string What, string Total)> Totals(LoadedScenario scenario)
     {
+        Deployment deployment = scenario.Experiment.Deployment;
         (NodeRole Role, string What)[] roles =
             [(NodeRole.Validator, "the validators"), (NodeRole.Business, "the business nodes"), (NodeRole.Slim, "the slim nodes")];
         foreach ((NodeRole role, string what) in roles)
@@ -56,7 +67,8 @@ internal sealed class QuestionEffect(LoadedScenario before, LoadedScenario after
             int containers = deployment.Containers.Count(container => container.Role == role);
             yield return (what, $"{Counted.Of(deployment.Nodes(role).Count(), "node")} in {Counted.Of(containers, "container")}");
         }
-        yield return ("the cores", NumberFormat.Number(deployment.CoresOf(deployment.Containers)));
+        yield return ("the total cores", NumberFormat.Number(deployment.CoresOf(deployment.Containers)));
         yield return ("the regions", NumberFormat.Count(deployment.Containers.DistinctBy(container => container.Region).Count()));
+        yield return ("the records per transaction", RecordsOf(scenario) ?? "none");
     }
 }
