@@ -186,7 +186,7 @@ public sealed class QuestionTests
 
     [Fact]
     public void A_row_says_what_a_transaction_then_does_with_records() =>
-        Assert.Contains("the records per transaction from none to 1 created and 0 changed", Effect("records=1KB").Changes());
+        Assert.Contains("the new records per transaction from 0 to 1", Effect("records=1KB").Changes());
 
     [Fact]
     public void A_row_warns_if_fewer_validators_may_fail()

@@ -50,10 +50,6 @@ internal sealed class QuestionEffect(LoadedScenario before, LoadedScenario after
 
     private static int LossesOf(LoadedScenario scenario) => Tolerance.OfQuorum(scenario.Experiment, LossUnit.Node);
 
-    /// <summary>What a mean transaction does with records; null if the load has none.</summary>
-    private static string? RecordsOf(LoadedScenario scenario) => RecordLoad.Of(scenario.Experiment) is not { } load ? null
-        : $"{NumberFormat.Number(load.Creates)} created and {NumberFormat.Number(load.Changes)} changed";
-
     private static ByteCount Most(LoadedScenario scenario, Func<Container, ByteCount> size) =>
         scenario.Experiment.Deployment.Containers.Max(size);
 
@@ -69,6 +65,6 @@ internal sealed class QuestionEffect(LoadedScenario before, LoadedScenario after
         }
         yield return ("the total cores", NumberFormat.Number(deployment.CoresOf(deployment.Containers)));
         yield return ("the regions", NumberFormat.Count(deployment.Containers.DistinctBy(container => container.Region).Count()));
-        yield return ("the records per transaction", RecordsOf(scenario) ?? "none");
+        yield return ("the new records per transaction", NumberFormat.Number(RecordLoad.CreatedBy(scenario.Experiment)));
     }
 }
