@@ -10,7 +10,7 @@ namespace Aurigraph.Reports.Capacity.Decision;
 
 /// <summary>The one design that a report recommends for a scenario that misses its planned load, with its one load.</summary>
 /// <param name="Scenario">The scenario as planned.</param>
-/// <param name="Design">The design. It recovers from a restart, unless it syncs nothing, so that none was tested.</param>
+/// <param name="Design">The design. It recovers from a restart; a design that syncs nothing is not tested for that.</param>
 /// <param name="Step">The step that has led to it; null for the best settings.</param>
 internal sealed record Advice(ScenarioView Scenario, BestSettings Design, StepToTarget? Step)
 {

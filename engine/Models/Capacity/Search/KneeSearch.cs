@@ -14,9 +14,9 @@ namespace Aurigraph.Capacity.Search;
 /// is first repeated as a mild one, because throughput may have collapsed under it.</para>
 /// <para>If a failure shows no throughput, or the throughput has proved misleading, the search steps away until one load has passed and
 /// one has failed. It then bisects between them on a logarithmic scale.</para>
-/// <para>Some loads have <see cref="RareCalls"/>: transactions that are seldom, but hold up all others for long. A probe near the knee may
-/// meet too few of them to decide. The search then closes in on the undecided loads from both sides, and gives a range. The knee is still
-/// the highest load that passed.</para>
+/// <para>Some loads have <see cref="RareCalls"/>: transactions that seldom occur, but delay all others for a long time. A probe near the
+/// knee may meet too few of them to decide. The search then closes in on the undecided loads from both sides, and gives a range. The knee
+/// is still the highest load that passed.</para>
 /// <para>A rate that is not known yet is null, and every comparison with it is false.</para></summary>
 /// <param name="probe">Tests one rate.</param>
 /// <param name="log">Records every probe.</param>
@@ -132,7 +132,7 @@ public sealed class KneeSearch(LoadProbe probe, ProbeLog log, double resolution)
         if (Throughput(passed, failed) is not { } throughput)
             return null;
         // At the throughput itself, a queue never settles, so the aim is a third of the resolution below it. A throughput that has
-        // collapsed to almost nothing says little, so one step lowers the load to a quarter at most.
+        // collapsed to almost nothing says little, so one step divides the load by four at most.
         double aim = !IsMild(failed!, throughput) ? Math.Max(throughput * _overload, failed!.Rate / 4)
             : passed * resolution >= throughput ? passed!.Value * resolution : throughput / Math.Cbrt(resolution);
         return aim > (passed ?? 0) && aim < failed!.Rate ? aim : null;

@@ -58,7 +58,7 @@ public sealed class SteadyState
     // The shortest window in which a load can pass.
     private readonly double _leastSeconds;
 
-    // The window that a run needs to show its peaks together with checkpoints; null for a probe, whose length provides for that.
+    // The window that a run needs to show its peaks together with checkpoints; null for a probe, whose length already covers it.
     private readonly Duration? _cycle;
 
     private SteadyState(ExperimentDefinition experiment, RunResult result, ProbeLength? length)
