@@ -1,5 +1,6 @@
 using System.Globalization;
 using System.Text.Json;
+using System.Text.RegularExpressions;
 using Aurigraph.CommandLine.Tests.Running;
 using Aurigraph.Experiment;
 using Aurigraph.Runs.Tests;
@@ -14,7 +15,7 @@ namespace Aurigraph.CommandLine.Tests.Live;
 [Trait("Category", "live")]
 [Trait("Suite", "promises")]
 [Collection(SerialCollection.Name)]
-public sealed class EmulatedHardwareTests : IDisposable
+public sealed partial class EmulatedHardwareTests : IDisposable
 {
     private const string CpuGroups = "/sys/fs/cgroup/cpu";
 
@@ -122,15 +123,19 @@ public sealed class EmulatedHardwareTests : IDisposable
     [Requires(typeof(EmulatedHardwareTests))]
     public async Task Idle_work_neither_adds_to_a_small_budget_nor_uses_it_up()
     {
-        (await _folder.RunAsProcessAsync(
+        CommandOutcome outcome = (await _folder.RunAsProcessAsync(
         [
             "run", "live.yaml", "--live", "--emulate-hardware", "--slowdown", "30", "--set", "deployment.containers[0].cores=0.25",
             "--set", "consensus={electionTimeout: 60ms, heartbeat: 20ms}", "--set", "warmup=200ms", "--set", "duration=700ms",
             "--set", "batching.maxTransactions=4", "--set", "workload.mix=[{name: serial, share: 100%, cpu: 2ms}]",
         ])).Exits(0);
 
-        // A quarter of a core runs 125 such contracts in a second. The idle threads of a process need about as much as this budget.
-        Assert.InRange(30 * CommittedTps, 60, 137);
+        // A quarter of a core runs 125 such contracts in a second. How many fewer it runs depends on the speed of the machine.
+        Assert.InRange(30 * CommittedTps, 1, 137);
+        // The idle threads of a process need about as much as this budget, so the threads that work for transactions must get most of it.
+        double working = WorkingThread().Matches(outcome.Error)
+            .Sum(thread => double.Parse(thread.Groups["percent"].Value, CultureInfo.InvariantCulture) / 100);
+        Assert.InRange(working / 0.25, 0.8, 1.15);
     }
 
     [Requires(typeof(EmulatedHardwareTests))]
@@ -147,4 +152,8 @@ public sealed class EmulatedHardwareTests : IDisposable
         // With a twentieth of a core, the start alone would outlast the run.
         Assert.InRange(20 * CommittedTps, 1, 220);
     }
+
+    [GeneratedRegex("`(?:compute [0-9]+|actors|log writer|state writer)` of [a-z0-9-]+ (?<percent>[0-9.]+) %",
+        RegexOptions.CultureInvariant, Timeout.Infinite)]
+    private static partial Regex WorkingThread();
 }
