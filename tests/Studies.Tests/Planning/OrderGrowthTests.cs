@@ -59,11 +59,29 @@ public sealed class OrderGrowthTests
         Assert.InRange(stored / design.Experiment.TransactionBytes, transactions, 1.15 * transactions);
     }
 
-    private static async Task<Plan> OrderAsync(params string[] settings)
+    [Fact]
+    public void No_later_design_of_the_search_is_cheaper_although_most_layouts_are_ranked_by_a_bound()
+    {
+        PlanRules rules = GivenNeeds.OnAws with { IsForOrder = true };
+        var study = new PlanStudy(Load("workload.records.added=1000M"), new PlanTarget(100, []), rules);
+        DesignSearch search = study.Planner.Search(PlanAim.Recommended, study.HeadroomOfOrder);
+
+        double[] prices = [.. Enumerable.Range(0, 30).Select(_ => search.Next()!.Bill.Total)];
+
+        Assert.Equal(prices.Order(), prices);
+        Assert.True(prices[^1] > prices[0]);
+    }
+
+    private static LoadedScenario Load(params string[] settings)
     {
         ScenarioReading reading = ScenarioReader.ReadText(Registry, "registry.yaml", settings);
         Assert.Empty(reading.Errors);
-        var scenario = new LoadedScenario("registry.yaml", settings, reading.Experiment!, reading);
+        return new LoadedScenario("registry.yaml", settings, reading.Experiment!, reading);
+    }
+
+    private static async Task<Plan> OrderAsync(params string[] settings)
+    {
+        LoadedScenario scenario = Load(settings);
         var target = new PlanTarget(TracePeak.Rate(scenario.Experiment.Workload), []);
 
         PlanAnswer answer = await new PlanRun(scenario, target, GivenNeeds.OnAws, jobs: null) { IsBrief = true }.FindAsync(null);

@@ -38,6 +38,13 @@ internal sealed class DiskNeeds
     public double ForSnapshots(params IReadOnlyList<Container> containers) =>
         containers.Count == 0 ? 0 : _growth.On(new DiskRoom("", null, containers), _seconds).SnapshotBytes;
 
+    /// <summary>The bytes of their states and of those snapshots. Unlike their logs, these do not depend on the size of batches.</summary>
+    public double ForStates(params IReadOnlyList<Container> containers)
+    {
+        DiskOutlook held = _growth.On(new DiskRoom("", null, containers), _seconds);
+        return held.StateBytes + held.SnapshotBytes;
+    }
+
     /// <inheritdoc cref="StoredGrowth.Snapshot"/>
     public SnapshotModel? Snapshot() => _growth.Snapshot(_seconds);
 

@@ -101,7 +101,7 @@ internal sealed class MachineNeed
             {
                 Nic = passed + cases.Max(one => kind.Max(host => Math.Max(one.Demand.Egress[host.Index], one.Demand.Ingress[host.Index]))),
                 ToRegions = hosts.Max(host => host.Containers.Sum(c => crossing.GetValueOrDefault((c.Id, Border.Region)))),
-                Disk = LoadOf([.. all.Except(archives)], bytes, hasLogs ? catchingUp : 0, maySpin: !hasLogs || !HasFlash(rules.Machines!)),
+                Disk = LoadOf([.. all.Except(archives)], bytes, hasLogs ? catchingUp : 0, MaySpin(all, rules.Machines!)),
                 Archive = archives.Length == 0 ? null : LoadOf(archives, archives.Max(c => room.Size(c).Bytes), 0, maySpin: true),
             };
         }
@@ -109,6 +109,10 @@ internal sealed class MachineNeed
         return [.. BilledMachine.AllOf(whole.Deployment).Index().Where(host => !space.OwnsHost(host.Index))
             .GroupBy(host => KindOf(host.Item), StringComparer.Ordinal).Select(NeedOf)];
     }
+
+    /// <summary>Whether some containers may get a hard disk. The log of a validator needs flash, if the list has any.</summary>
+    public static bool MaySpin(IEnumerable<Container> users, MachineList list) => users.All(c => c.Role != NodeRole.Validator)
+        || (list.Volumes.All(volume => volume.IsSpinning) && !list.Types.Any(type => type.Local is { IsSpinning: false }));
 
     /// <summary>The machines and disks that have what it needs, cheapest first. Of two at one price, the faster comes first.</summary>
     public IEnumerable<MachineOffer> Offers()
@@ -184,9 +188,6 @@ internal sealed class MachineNeed
     private static double WholeSteps(double share) => ShareStep * Math.Max(1, Math.Floor((share / ShareStep) + 1e-9));
 
     private static HostDisk DiskOf(DiskOffer disk) => disk.Speed.OnHost(new ByteCount((long)Math.Ceiling(disk.Bytes / 1e6) * 1_000_000));
-
-    private static bool HasFlash(MachineList list) =>
-        list.Volumes.Any(volume => !volume.IsSpinning) || list.Types.Any(type => type.Local is { IsSpinning: false });
 
     private static string KindOf(BilledMachine host) => host.Containers.Count == 0 ? "services"
         : host.Containers.Min(c => c.Role) is var role && role != NodeRole.Slim ? $"{role}"

@@ -87,9 +87,19 @@ internal sealed record Design(ExperimentDefinition Experiment, IReadOnlyList<int
         return (With(e => e with { Deployment = e.Deployment with { Containers = containers } }) with { Counts = counts }).WithBalances();
     }
 
-    /// <summary>Gives the state stores other caches, as far as they look anything up.</summary>
-    public Design WithCaches(Func<Container, ByteCount> cache) => !Experiment.LooksUpState() ? this
-        : WithContainers(c => c.Role == NodeRole.Slim && !Experiment.Storage.IsOnDisk ? c : c.WithCache(Experiment.Storage, cache(c)));
+    /// <summary>Gives the state stores other caches, as far as they look anything up. The size is asked once for each entry.</summary>
+    public Design WithCaches(Func<Container, ByteCount> cache)
+    {
+        Design design = this;
+        if (!Experiment.LooksUpState())
+            return design;
+        foreach ((int index, Container entry) in Entries.Index().Where(e => e.Item.Role != NodeRole.Slim || Experiment.Storage.IsOnDisk))
+        {
+            ByteCount size = cache(entry);
+            design = design.WithEntry(index, c => c.WithCache(Experiment.Storage, size));
+        }
+        return design;
+    }
 
     /// <summary>Sets where accounts are held, and how often they are written whole. Accounts that move to the disk get a small cache, and
     /// records keep theirs.</summary>
