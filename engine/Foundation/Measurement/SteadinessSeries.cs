@@ -6,6 +6,9 @@ public sealed record SteadinessSeries
     /// <summary>Length of a slice, seconds. Slices cover the time from the start of the run to the end of the load.</summary>
     public const double SliceSeconds = 0.1;
 
+    /// <summary>The most samples that a series has. A run that is planned to have more slices takes one sample for several.</summary>
+    public const int SamplesMax = 4_000;
+
     /// <summary>Time from one sample of these series to the next, seconds: one slice, or several if the run is long.</summary>
     public double StepSeconds { get; init; } = SliceSeconds;
 

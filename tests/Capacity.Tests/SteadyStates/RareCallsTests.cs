@@ -2,6 +2,7 @@ using Aurigraph.Capacity.Planning;
 using Aurigraph.Capacity.SteadyStates;
 using Aurigraph.Capacity.Tests.Search;
 using Aurigraph.Experiment;
+using Aurigraph.Measurement;
 
 namespace Aurigraph.Capacity.Tests.SteadyStates;
 
@@ -34,6 +35,18 @@ public sealed class RareCallsTests
         double withQueries = RareCalls.Of(Mix(0.02, "400ms", "workload.queries.perTransaction=1"), target)!.SecondsToPass;
 
         Assert.True(withQueries > 5 * RareCalls.Of(Mix(0.02, "400ms"), target)!.SecondsToPass);
+    }
+
+    [Fact]
+    public void A_probe_that_may_grow_long_has_enough_samples_at_full_load_before_and_in_its_first_window()
+    {
+        var length = ProbeLength.Of(Mix(0.02, "400ms", "workload.queries.perTransaction=1"), Target, ProbeCare.Usual);
+
+        double secondsPerSample = length.Most.Seconds / SteadinessSeries.SamplesMax;
+        Assert.True(secondsPerSample > 5 * SteadinessSeries.SliceSeconds);
+        // The load rises during the first half of the warm-up.
+        Assert.True(length.Warmup.Seconds / 2 > 5 * secondsPerSample);
+        Assert.True(length.FirstLook.Seconds > 30 * secondsPerSample);
     }
 
     [Fact]

@@ -70,7 +70,7 @@ public sealed class KneeSearch(LoadProbe probe, ProbeLog log, double resolution)
             log.Add(design, answer);
             // A load that passes above an undecided one was lucky.
             if (answer.Outcome == SteadyOutcome.Undecided || (answer.IsSustained && undecided.Exists(lower => lower.Rate < rate)))
-                (undecided, step) = ([.. undecided.Append(answer).OrderBy(one => one.Rate)], RangeResolution);
+                (undecided, step) = ([.. undecided.Append(answer).OrderBy(one => one.Rate)], Math.Sqrt(RangeWidth));
             else if (answer.IsSustained)
                 (passed, passing) = (rate, run);
             else

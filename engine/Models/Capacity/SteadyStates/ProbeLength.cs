@@ -23,6 +23,10 @@ public sealed record ProbeLength(Duration Warmup, Duration FirstLook, Duration L
     /// <summary>A guess: a pause or a whole checkpoint cannot pass for an overload in a window of this many seconds.</summary>
     private const double StallSeconds = 4;
 
+    // A probe that may grow long takes its samples far apart. Its warm-up and its first window still need this many for a trend.
+    private const double WarmupSamples = 15;
+    private const double LookSamples = 40;
+
     /// <summary>Only rare calls and the period of a load make a window longer than this many seconds.</summary>
     private const double SecondsMax = 60;
 
@@ -47,12 +51,13 @@ public sealed record ProbeLength(Duration Warmup, Duration FirstLook, Duration L
         double longestCall = design.Workload.Mix?.Kinds.Max(kind => kind.CpuNs) / 1e9 ?? 0;
         double cold = design.StartsCold ? design.Warmup.Seconds : 0;
         double stall = design.Pauses is not null || ToMeetCheckpoints(design, target.Tps) > 0 ? StallSeconds : 0;
-        Duration warmup = Whole(care.Seconds / 4, WarmupFinalities * finality, cold);
-        Duration firstLook = LoadPeriods.Whole(design.Workload, Whole(Steps * finality, Steps * longestCall, stall));
-        Duration plain = Whole(care.Seconds, care.Transactions / target.Tps, ForCheckpoints(design, target.Tps).Seconds);
-        Duration least = LoadPeriods.Whole(design.Workload, Duration.Max(firstLook, plain));
         var met = RareCalls.Of(design, target);
         RareCalls? judged = care.JudgesRareCalls ? met : null;
+        double sample = judged?.SecondsToGiveUp / SteadinessSeries.SamplesMax ?? 0;
+        Duration warmup = Whole(care.Seconds / 4, WarmupFinalities * finality, cold, WarmupSamples * sample);
+        Duration firstLook = LoadPeriods.Whole(design.Workload, Whole(Steps * finality, Steps * longestCall, stall, LookSamples * sample));
+        Duration plain = Whole(care.Seconds, care.Transactions / target.Tps, ForCheckpoints(design, target.Tps).Seconds);
+        Duration least = LoadPeriods.Whole(design.Workload, Duration.Max(firstLook, plain));
         var forCalls = Duration.FromSeconds(judged?.SecondsToPass ?? met?.SecondsToMeet ?? 0);
         if (care.AwaitsRareEvents)
             least = LoadPeriods.WholeCycles(design, Duration.Max(least, forCalls));

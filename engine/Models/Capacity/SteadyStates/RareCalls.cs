@@ -26,12 +26,13 @@ public sealed record RareCalls(string Kind, double PerSecond, double ClusterSeco
     /// <summary>Beyond this utilisation, queues are so long that an overload shows without any statistics.</summary>
     private const double BusyMax = 0.7;
 
-    // The clusters that the strictest limit allows in the shortest and in the longest window of a probe.
-    private const double ClustersLeast = 6;
-    private const double ClustersMost = 60;
+    // The clusters that the strictest limit allows in the shortest and in the longest window of a probe. Clusters differ much in size, so
+    // a window that allows only a few would often pass by luck.
+    private const double ClustersLeast = 10;
+    private const double ClustersMost = 30;
 
-    /// <summary>No probe waits longer than this many seconds, which take about half a minute to simulate for a small network.</summary>
-    private const double SecondsMax = 2_400;
+    /// <summary>No probe waits longer than this many seconds, which take about a minute to simulate for a small network.</summary>
+    private const double SecondsMax = 4_800;
 
     /// <summary>The seconds in which a run meets enough calls to show their usual effect; at most five minutes.</summary>
     public double SecondsToMeet => Math.Min(300, Math.Ceiling(CallsMin / PerSecond));
@@ -54,12 +55,13 @@ public sealed record RareCalls(string Kind, double PerSecond, double ClusterSeco
         TransactionKind[] kinds = [.. design.Workload.Mix?.Kinds.Where(IsRareAndLong) ?? []];
         if (kinds.MaxBy(kind => kind.CpuNs) is not { } longest)
             return null;
-        // A guess: a call makes the arrivals of half its time late. Calls that queue form longer clusters, as in an M/G/1 queue, and a
-        // busy resource needs longer to work off their backlog. In a burst, more transactions arrive in that time.
+        // A guess: a cluster covers the time of a call. Most are shorter, but the long ones cause the scatter. Calls that queue form longer
+        // clusters, as in an M/G/1 queue, and a busy resource needs longer to work off their backlog. In a burst, more transactions arrive
+        // in that time.
         double peak = LongCalls.Of(design, target.Tps).Tps * TracePeak.Factor(design.Workload);
         double betweenCalls = 1 - Math.Min(BusyMax, peak * kinds.Sum(kind => kind.Share * kind.CpuNs / 1e9));
         double spare = 1 - Math.Min(BusyMax, peak / LowestCeiling.Of(design).Tps);
-        double cluster = longest.CpuNs / 1e9 / 2 * (peak / target.Tps) / (betweenCalls * betweenCalls * spare);
+        double cluster = longest.CpuNs / 1e9 * (peak / target.Tps) / (betweenCalls * betweenCalls * spare);
         double ofQueries = design.Workload.QueriesPerTransaction > 0 ? LoadShares.RefusedMax : 1;
         double strictest = target.FinalityLimits.Select(limit => 1 - limit.Share).Append(ofQueries).Min();
         return new RareCalls(longest.Name, target.Tps * kinds.Sum(kind => kind.Share), cluster, strictest);

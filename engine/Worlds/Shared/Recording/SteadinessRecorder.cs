@@ -10,9 +10,9 @@ public sealed class SteadinessRecorder(RunWindow window)
     /// <summary>Length of a slice.</summary>
     public static readonly Duration Slice = Duration.FromMilliseconds(100);
 
-    private const int SamplesMax = 4_000;
+    private readonly long _slicesPerSample =
+        Math.Max(1, (long)Math.Ceiling(window.End.Seconds / Slice.Seconds / SteadinessSeries.SamplesMax));
 
-    private readonly long _slicesPerSample = Math.Max(1, (long)Math.Ceiling(window.End.Seconds / Slice.Seconds / SamplesMax));
     private readonly VirtualTime _middle = window.Start + (window.Length / 2);
     private readonly LatencyHistogram[] _halves = [new(), new()];
     private readonly List<long> _inFlight = [];
