@@ -27,7 +27,7 @@ public sealed class KneeSearch(LoadProbe probe, ProbeLog log, double resolution)
     public const double UsualResolution = 1.03;
 
     /// <summary>The resolution at both ends of an undecided range. Chance moves them by more.</summary>
-    private const double RangeResolution = 1.12;
+    private const double RangeResolution = 1.06;
 
     /// <summary>A range is not narrowed below this factor, because each probe in it is long.</summary>
     private const double RangeWidth = 1.8;
