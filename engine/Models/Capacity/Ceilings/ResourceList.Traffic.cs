@@ -13,11 +13,13 @@ internal sealed partial class ResourceList
         int hosts = _experiment.Deployment.Hosts.Count;
         int[] own = [.. Enumerable.Range(hosts, _layout.Machines - hosts)];
         int leader = _layout.Machine[_layout.Leader];
-        int[] origins = [.. own.Where(m => _layout.Origins.Any(o => _layout.Machine[o.Container] == m))];
+        int[] origins = [.. own.Intersect(_layout.Origins.Select(origin => _layout.Machine[origin.Container]))];
         int[] validators = [.. own.Intersect(_layout.Machine.Where((_, c) => _layout.Validators[c] > 0))];
         // The nearest validators feed at a low rate, and all of them when no link has room. Each rate takes an assignment, which is slow.
-        bool Feeds(int machine, double tps) => _layout.FeedsAt(tps).Keys.Any(feed => _layout.Machine[feed.From] == machine);
-        int[] feeders = [.. own.Where(m => m != leader && (Feeds(m, 0) || (validators.Contains(m) && Feeds(m, double.MaxValue))))];
+        Lazy<HashSet<int>> FeedingAt(double tps) => new(() => [.. _layout.FeedsAt(tps).Keys.Select(feed => _layout.Machine[feed.From])]);
+        Lazy<HashSet<int>> atLowRate = FeedingAt(0), withoutRoom = FeedingAt(double.MaxValue);
+        bool Feeds(int m) => atLowRate.Value.Contains(m) || (validators.Contains(m) && withoutRoom.Value.Contains(m));
+        int[] feeders = [.. own.Where(m => m != leader && Feeds(m))];
         int[] others = [.. own.Except(validators)];
         bool through = _experiment.Consensus.Dissemination == DisseminationMode.Leader;
         if (leader >= hosts)

@@ -63,7 +63,7 @@ internal sealed class BillFloor
     /// <param name="state">The bytes that one node needs.</param>
     private double Holding(BilledMachine machine, double state)
     {
-        int nodes = machine.Containers.Where(c => c.Role != NodeRole.Slim).Sum(c => c.Nodes.Count);
+        int nodes = machine.Containers.Where(c => c is { Role: not NodeRole.Slim, Volume: null }).Sum(c => c.Nodes.Count);
         double bytes = Math.Min(nodes * state, DiskFootprint.SizeMax.Bytes);
         bool maySpin = MachineNeed.MaySpin(machine.Containers, _list);
         IEnumerable<double> onVolumes = _list.Volumes.Where(volume => maySpin || !volume.IsSpinning)
