@@ -54,6 +54,9 @@ public sealed class AssetRegistryTests : IDisposable
     [Fact]
     public async Task A_kind_that_needs_a_small_ledger_to_occur_is_timed()
     {
+        // Times for a table without a machine need no conversion, which would take seconds.
+        await File.WriteAllTextAsync(_folder["costs.yaml"], "base: free\n");
+
         (await RunAsync(new WithRegistrar(), "calibrate --application --out costs.yaml")).Exits(0);
 
         Assert.True(CostTableFile.TryRead(_folder["costs.yaml"], out CostTableContent? table, out _));
