@@ -31,7 +31,8 @@ public sealed class CalibratorTests : IDisposable
             Assert.InRange(cost.Uncertainty, Calibrator.UncertaintyMin, CostTable.UncertaintyMax);
             Assert.StartsWith("measured: ", cost.Source, StringComparison.Ordinal);
             Assert.Equal(cost.Key.StartsWith("disk", StringComparison.Ordinal) ||
-                cost.Key is "storeMergePerByte" or "storeMissCpu" or "storeCompressionRatio", cost.Ratio is null);
+                cost.Key is "storeMergePerByte" or "storeMergePerRecordByte" or "storeMissCpu" or "storeCompressionRatio"
+                    or "verifyGroupSpeedup", cost.Ratio is null);
         });
         Assert.Equal(["logWriteConstant", "logWritePerByte", "logWriteLatency", "logWritesPerSecond", "checkpointPerAccount"],
             result.Facts.Select(f => f.Key));
