@@ -4,13 +4,13 @@
 # HOST is a registry with the official .NET images: Microsoft's own, or your mirror of it.
 ARG REGISTRY
 
-FROM ${REGISTRY}/dotnet/sdk:10.0 AS build
+FROM ${REGISTRY}/dotnet/sdk:11.0 AS build
 WORKDIR /source
 COPY . .
 # The result contains machine code, so both stages must have the same platform.
 RUN dotnet publish scenarios/CommandLine -c Release -o /app -p:UseAppHost=false
 
-FROM ${REGISTRY}/dotnet/aspnet:10.0
+FROM ${REGISTRY}/dotnet/aspnet:11.0
 COPY --from=build /app /app
 WORKDIR /work
 ENTRYPOINT ["dotnet", "/app/aurigraph-sim.dll"]

@@ -24,6 +24,9 @@ jobs:
       - uses: actions/setup-dotnet@v4
         with:
           global-json-file: global.json
+      - uses: actions/setup-node@v4
+        with:
+          node-version-file: tests/Browser/package.json
       - name: Build, test and run as a newcomer would
         run: .ci/run
 
@@ -38,6 +41,9 @@ jobs:
       - uses: actions/setup-dotnet@v4
         with:
           global-json-file: global.json
+      - uses: actions/setup-node@v4
+        with:
+          node-version-file: tests/Browser/package.json
       - name: Also run the long studies, and measure the coverage
         run: .ci/run all
 

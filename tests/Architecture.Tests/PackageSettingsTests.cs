@@ -49,7 +49,7 @@ public sealed class PackageSettingsTests : IDisposable
 
     private void Write(string project, string properties, string items) => File.WriteAllText(_folder[$"{project}.csproj"], $"""
         <Project Sdk="Microsoft.NET.Sdk">
-          <PropertyGroup><OutputType>Exe</OutputType><TargetFramework>net10.0</TargetFramework>{properties}</PropertyGroup>
+          <PropertyGroup><OutputType>Exe</OutputType><TargetFramework>net11.0</TargetFramework>{properties}</PropertyGroup>
           <ItemGroup>{items}</ItemGroup>
         </Project>
         """);

@@ -59,11 +59,10 @@ internal static class OtherProcesses
         wait.CancelAfter(WaitMax);
         using Process process = Process.Start(start)!;
         using CancellationTokenRegistration stop = wait.Token.Register(process.Kill);
-        Task<string> errors = process.StandardError.ReadToEndAsync(CancellationToken.None);
-        string output = process.StandardOutput.ReadToEnd();
+        (string output, string errors) = process.ReadAllText();
         process.WaitForExit();
         wait.Token.ThrowIfCancellationRequested();
         return process.ExitCode == ExitCode.Done ? output.Split(Environment.NewLine)
-            : throw new InvalidOperationException($"it ended with code {process.ExitCode}: {errors.Result.Split('\n')[0].Trim()}");
+            : throw new InvalidOperationException($"it ended with code {process.ExitCode}: {errors.Split('\n')[0].Trim()}");
     }
 }

@@ -1,4 +1,5 @@
 using System.Diagnostics.CodeAnalysis;
+using System.Globalization;
 using System.Text.Json.Nodes;
 using Aurigraph.Experiment;
 using Aurigraph.Scenarios.Uncertainty;
@@ -100,7 +101,9 @@ internal sealed class StatedShape<T> : Shape<Stated<T>>, IStatedShape
     private static double Rounded(double value)
     {
         double step = Math.Pow(10, Math.Floor(Math.Log10(value)) - 2);
-        return Unit.Nearest((decimal)(Math.Round(value / step) * step));
+        double rounded = Math.Round(value / step) * step;
+        // The product may be a little off, as in 0.30000000000000004. Its first three digits are right.
+        return double.Parse(rounded.ToString("G3", CultureInfo.InvariantCulture), CultureInfo.InvariantCulture);
     }
 
     /// <inheritdoc/>

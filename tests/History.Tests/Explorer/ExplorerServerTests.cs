@@ -70,6 +70,14 @@ public sealed class ExplorerServerTests(ExplorerFixture explorer) : IClassFixtur
         Assert.NotEmpty(await explorer.Client.GetStringAsync(new Uri(path, UriKind.Relative)));
 
     [Fact]
+    public async Task The_interface_is_described_in_OpenAPI_3_1()
+    {
+        using var description = JsonDocument.Parse(await explorer.Client.GetStringAsync(new Uri("/openapi.json", UriKind.Relative)));
+
+        Assert.StartsWith("3.1.", description.RootElement.GetProperty("openapi").GetString(), StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task Scripts_of_a_report_cannot_use_the_explorer()
     {
         using HttpResponseMessage report = await explorer.Client.GetAsync(new Uri("/files/one/report.html", UriKind.Relative));

@@ -75,6 +75,15 @@ public sealed class UncertainValueTests
     }
 
     [Fact]
+    public void The_ends_of_an_uncertainty_are_written_with_three_digits()
+    {
+        ScenarioReading reading =
+            Read("machine: { uncertainty: 0 }\ncosts: { messageConstant: { value: 4us, uncertainty: 30%, source: a guess } }");
+        UncertainInput input = Assert.Single(reading.Draws!.Inputs, i => i.Path == "costs.messageConstant");
+        Assert.Equal(("3.08us", "5.2us"), (input.Low, input.High));
+    }
+
+    [Fact]
     public void A_range_replaces_the_inherited_uncertainty_of_a_cost()
     {
         ScenarioReading reading = Read("costs: { diskReadLatency: { value: 100us, range: [20us, 200us], source: two data sheets } }");

@@ -8,7 +8,7 @@ internal static class Figures
     /// <summary>A plain number: 12, 3.5, 0.25.</summary>
     public static string Number(double value) => value == 0 ? "0" : Math.Abs(value) >= 1e15 || Math.Abs(value) < 1e-4
         ? value.ToString("0.##E0", CultureInfo.InvariantCulture)
-        : Rounded(value).ToString(CultureInfo.InvariantCulture);
+        : Rounded(value).ToString("0.########", CultureInfo.InvariantCulture);
 
     /// <summary>A number of cores, not necessarily whole: 1 core, 2.5 cores.</summary>
     public static string Cores(double value) => Number(value) is "1" ? "1 core" : $"{Number(value)} cores";
@@ -32,9 +32,9 @@ internal static class Figures
     public static string Scaled(double value) => value >= 1e6 ? $"{Number(value / 1e6)}M" : value >= 1e3 ? $"{Number(value / 1e3)}K"
         : Number(value);
 
-    private static decimal Rounded(double value)
+    private static double Rounded(double value)
     {
         int digits = Math.Clamp(2 - (int)Math.Floor(Math.Log10(Math.Abs(value))), 0, 8);
-        return (decimal)Math.Round(value, digits);
+        return Math.Round(value, digits);
     }
 }

@@ -34,6 +34,8 @@ internal static class KeyText
             >= 1e3 => (1e3, "K"),
             _ => (1, ""),
         };
-        return double.IsFinite(value) ? Plain((decimal)(value / size)) + prefix + unit : "unlimited";
+        // This format has no exponent, and its 15 significant digits hide the rounding error of the division.
+        string number = (value / size).ToString("0.####################", CultureInfo.InvariantCulture);
+        return double.IsFinite(value) ? number + prefix + unit : "unlimited";
     }
 }

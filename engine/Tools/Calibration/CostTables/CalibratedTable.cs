@@ -12,8 +12,6 @@ public static class CalibratedTable
     /// <summary>Name of a table that is not written to a file.</summary>
     public const string DefaultName = "calibrated";
 
-    private const int Digits = 3;
-
     /// <summary>Builds the table.</summary>
     /// <param name="result">The measurements.</param>
     /// <param name="reference">The reference table.</param>
@@ -60,14 +58,8 @@ public static class CalibratedTable
         $"{machine.Cores} cores, {machine.Cpu}, {machine.Os}, {machine.Runtime}";
 
     /// <summary>Rounds a number to three significant digits.</summary>
-    internal static double Rounded(double value)
-    {
-        if (value == 0 || !double.IsFinite(value))
-            return value;
-        int digits = Digits - 1 - (int)Math.Floor(Math.Log10(Math.Abs(value)));
-        decimal scale = (decimal)Math.Pow(10, Math.Abs(digits));
-        return (double)(digits >= 0 ? Math.Round((decimal)value * scale) / scale : Math.Round((decimal)value / scale) * scale);
-    }
+    internal static double Rounded(double value) =>
+        double.Parse(value.ToString("G3", CultureInfo.InvariantCulture), CultureInfo.InvariantCulture);
 
     private static CostStatement Statement(MeasuredCost measured) =>
         new(measured.Key, Rounded(measured.Value), Math.Ceiling(measured.Uncertainty * 100) / 100, measured.Source);

@@ -13,8 +13,8 @@ internal static class ImageFile
     public const string IgnorePath = "Dockerfile.dockerignore";
 
     private const string FromSources = """
-        ARG SDK_IMAGE=${REGISTRY}/dotnet/sdk:10.0
-        ARG RUNTIME_IMAGE=${REGISTRY}/dotnet/aspnet:10.0
+        ARG SDK_IMAGE=${REGISTRY}/dotnet/sdk:11.0
+        ARG RUNTIME_IMAGE=${REGISTRY}/dotnet/aspnet:11.0
 
         FROM ${SDK_IMAGE} AS build
         WORKDIR /source
@@ -28,7 +28,7 @@ internal static class ImageFile
 
     /// <summary>Only the user knows how to build their program, and where its packages come from.</summary>
     private const string FromPublished = """
-        ARG RUNTIME_IMAGE=${REGISTRY}/dotnet/aspnet:10.0
+        ARG RUNTIME_IMAGE=${REGISTRY}/dotnet/aspnet:11.0
 
         FROM ${RUNTIME_IMAGE}
         WORKDIR /program

@@ -70,7 +70,8 @@ internal sealed class ProbeCounter : IDisposable
     {
         lock (_lock)
         {
-            return new StudyEffort(Probes, (double)_spent.Values.Sum(s => s.VirtualSeconds), _watch.Elapsed.TotalSeconds, slots)
+            var virtualTime = new Duration(_spent.Values.Sum(s => s.VirtualTime.Nanoseconds));
+            return new StudyEffort(Probes, virtualTime.Seconds, _watch.Elapsed.TotalSeconds, slots)
             {
                 Events = _spent.ToDictionary(s => s.Key, s => s.Value.Events),
             };
@@ -142,7 +143,8 @@ internal sealed class ProbeCounter : IDisposable
         lock (_lock)
         {
             Spent before = _spent.GetValueOrDefault(purpose);
-            _spent[purpose] = new Spent(before.Probes + 1, before.VirtualSeconds + (decimal)virtualSeconds, before.Events + events);
+            Duration virtualTime = before.VirtualTime + Duration.FromSeconds(virtualSeconds);
+            _spent[purpose] = new Spent(before.Probes + 1, virtualTime, before.Events + events);
             Search search = _searches[experiment.Name];
             if (purpose != ProbePurpose.Recommendation && search.Stage == SearchStage.Done)
                 _explaining++;
@@ -206,7 +208,7 @@ internal sealed class ProbeCounter : IDisposable
     }
 
     // A sum of doubles would depend on the order in which probes end.
-    private readonly record struct Spent(int Probes, decimal VirtualSeconds, long Events);
+    private readonly record struct Spent(int Probes, Duration VirtualTime, long Events);
 
     private sealed class Search
     {

@@ -25,16 +25,14 @@ internal static class Systemd
         };
         try
         {
-            using Process asked = Process.Start(start)!;
-            // The answer is one line, so it fits into the pipe.
-            if (!asked.WaitForExit(Patience))
-            {
-                asked.Kill();
-                throw new IOException($"systemctl did not say in time whether {unit} is delegated");
-            }
-            return asked.ExitCode == 0
-                ? asked.StandardOutput.ReadToEnd().Trim() is "Delegate=yes"
-                : throw new IOException($"systemctl cannot say whether {unit} is delegated: {asked.StandardError.ReadLine()}");
+            ProcessTextOutput answer = Process.RunAndCaptureText(start, Patience);
+            return answer.ExitStatus.ExitCode == 0
+                ? answer.StandardOutput.Trim() is "Delegate=yes"
+                : throw new IOException($"systemctl cannot say whether {unit} is delegated: {answer.StandardError.Split('\n')[0]}");
+        }
+        catch (TimeoutException problem)
+        {
+            throw new IOException($"systemctl did not say in time whether {unit} is delegated", problem);
         }
         catch (Win32Exception problem)
         {
