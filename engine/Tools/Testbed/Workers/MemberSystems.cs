@@ -1,5 +1,8 @@
+using System.Diagnostics.CodeAnalysis;
 using System.Net;
+using System.Net.Security;
 using System.Net.Sockets;
+using System.Security.Authentication;
 using Akka;
 using Akka.Actor;
 using Akka.Actor.Setup;
@@ -89,6 +92,32 @@ internal sealed class MemberSystems : IDisposable
             return Task.FromException<Done>(new InvalidOperationException("Only its owner ends the actor system of a member."));
         });
         return system;
+    }
+
+    /// <summary>Shows this member's certificate to one whose credentials it has rejected, so that the other can report the mismatch too.
+    /// In TLS the server goes first, and a client that rejects it never shows its own certificate.</summary>
+    /// <param name="member">The address of the other member.</param>
+    /// <param name="patience">How long this may take.</param>
+    [SuppressMessage("Security", "CA5359", Justification = "The connection ends with the handshake, and carries no data.")]
+    public async Task ShowCertificateAsync(IPEndPoint member, TimeSpan patience)
+    {
+        using var timeout = new CancellationTokenSource(patience);
+        using var client = new TcpClient(member.AddressFamily);
+        var options = new SslClientAuthenticationOptions
+        {
+            LocalCertificateSelectionCallback = (_, _, _, _, _) => _security?.Own,
+            RemoteCertificateValidationCallback = (_, _, _, _) => true,
+        };
+        try
+        {
+            await client.ConnectAsync(member, timeout.Token).ConfigureAwait(false);
+            using var stream = new SslStream(client.GetStream());
+            await stream.AuthenticateAsClientAsync(options, timeout.Token).ConfigureAwait(false);
+        }
+        catch (Exception failure) when (failure is AuthenticationException or IOException or SocketException or OperationCanceledException)
+        {
+            // The other side is expected to refuse, and the caller reports the mismatch anyway.
+        }
     }
 
     public void Dispose()

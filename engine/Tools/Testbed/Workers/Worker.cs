@@ -142,7 +142,7 @@ public sealed class Worker(IPEndPoint coordinator, IJobRunner runner, ClusterSet
     }
 
     /// <summary>Keeps the worker in the cluster until the session ends. Then the link ends, and with it the work.</summary>
-    private static async Task<SessionEnd> AttendAsync(
+    private async Task<SessionEnd> AttendAsync(
         WorkerSession session, MemberSystems systems, IPEndPoint listen, CancellationToken cancellation)
     {
         ActorSystem? system = null;
@@ -158,6 +158,8 @@ public sealed class Worker(IPEndPoint coordinator, IJobRunner runner, ClusterSet
             if (system is not null)
                 await system.Terminate().ConfigureAwait(false);
             session.Link.End();
+            if (session is { HasRejected: true, IsEnlisted: false })
+                await systems.ShowCertificateAsync(coordinator, ConnectTimeout).ConfigureAwait(false);
         }
     }
 }

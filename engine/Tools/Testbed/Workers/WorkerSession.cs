@@ -38,6 +38,9 @@ internal sealed class WorkerSession
     /// <summary>Whether the coordinator has admitted the worker.</summary>
     public bool IsEnlisted => _isEnlisted;
 
+    /// <summary>Whether the worker has rejected the coordinator's credentials.</summary>
+    public bool HasRejected => _hasRejected;
+
     private string Place => $"{Coordinator.Host}:{Coordinator.Port}";
 
     /// <summary>A signal of this worker.</summary>
