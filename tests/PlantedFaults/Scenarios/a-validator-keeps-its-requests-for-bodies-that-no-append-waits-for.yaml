@@ -1,6 +1,6 @@
 schema: aurigraph.sim/1
 name: seed-115250
-seed: 115250
+seed: 115252
 warmup: 0s
 duration: 2000ms
 drain: 70000ms
@@ -46,7 +46,7 @@ simulation:
     - smallBodyBytes=1
     - deferredBodyBytes=1
     - carriedBodyBytes=1280
-    - pulledBodies=16
+    - pulledBodies=1
     - pendingReferences=16
     - keptOutcomes=5
     - contracts=1

@@ -24,7 +24,6 @@ public sealed class NetworkAgreement : IChore
     private readonly IAgreementStore _folder;
     private readonly NodeLink _node;
     private readonly HistoryGuard _history;
-    private readonly int _versionForCalls;
     private StoredVersions _stored;
     private int _admitted;
     private bool _hasRequestedVoters;
@@ -51,7 +50,6 @@ public sealed class NetworkAgreement : IChore
             Late = settings.Mix is null ? [] : settings.Joining,
         };
         _stored = folder.Versions;
-        _versionForCalls = PeerVersions.ForCalls(settings.Records.HasRecords);
         // A node that has agreed on a version and has dropped its record is past the founding, even if its log is still empty.
         bool isPastFounding = _stored is { Founding: null, State: > PeerVersions.Oldest };
         if (settings.IsValidator && !isPastFounding)
@@ -86,9 +84,6 @@ public sealed class NetworkAgreement : IChore
     /// <summary>Completes with a number that identifies this ledger, even among ledgers with the same cluster name. A validator
     /// knows it from its founders, and the other nodes hear it from a validator.</summary>
     public Task<long> Ledger => _ledger.Task;
-
-    /// <summary>Whether all nodes have promised to read every call of this node's scenario, so that they may enter the log.</summary>
-    public bool AllowsCalls => Uses(_versionForCalls);
 
     /// <summary>Whether all nodes have promised to check digests that are BLAKE3 hashes.</summary>
     internal bool AllowsBlake3 => Uses(PeerVersions.WithBlake3);
