@@ -62,7 +62,8 @@ public static class IgnoredSettings
                 + "also the cheaper hash"),
         new("live.redis", e => e.Live.Services.Redis is not null, "statuses cost the nodes no CPU time, memory or traffic"),
         new("storage.engine", e => e.Storage.Engine == StateEngine.LevelDb,
-            "LevelDB has the CPU costs and merges of RocksDB. Free memory serves its reads, and each miss reads `storage.readAhead`"),
+            "only LevelDB's reads are modelled. Free memory serves them, and each miss reads `storage.readAhead`. The CPU costs and merges "
+                + "are RocksDB's, so confirm any difference with a live run"),
         new("workload.client.protocol", e => e.Workload.Protocol != ClientProtocol.Driver && !e.Costs.Node.IsStated,
             "without the costs of a running node, every protocol costs `requestPerTransaction`"),
         new("workload.queries.perTransaction", e => e.Workload.QueriesPerTransaction > 0 && !e.Costs.Node.IsStated,

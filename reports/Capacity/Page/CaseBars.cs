@@ -33,9 +33,9 @@ internal static class CaseBars
     private static double? Aged(ScenarioCapacity? design) =>
         design is not null && AgedLimit.Of(design) is { Tps: var tps } ? tps > 0 ? LoadWords.Rounded(tps) : 0 : null;
 
-    private static double Written(StudyCase row) => Aged(row.Written) ?? row.Tps ?? 0;
+    private static double? Written(StudyCase row) => Aged(row.Written) ?? row.Tps;
 
-    private static double Best(StudyCase row) => Aged(row.Best) ?? row.BestTps ?? 0;
+    private static double? Best(StudyCase row) => Aged(row.Best) ?? row.BestTps;
 
     private static SvgCanvas Draw(StudyCase[] rows, double need, bool narrow)
     {
@@ -44,7 +44,7 @@ internal static class CaseBars
         int barsHeight = (hasBest ? 2 : 1) * (ThroughputBars.BarHeight + 1), width = narrow ? 368 : 560;
         int top = legend.Height + 8, bottom = top + (rows.Length * (LabelHeight + barsHeight)) + 6;
         var canvas = new SvgCanvas(narrow ? "narrow" : "wide", width, bottom + 22, string.Join(' ', rows.Select(CaseWords.Brief)));
-        Axis axis = ThroughputBars.AxisOf(rows.SelectMany(row => new[] { Written(row), Best(row), need }));
+        Axis axis = ThroughputBars.AxisOf(rows.SelectMany(row => new[] { Written(row) ?? 0, Best(row) ?? 0, need }));
         ChartFrame frame = new(canvas, axis) { Left = 16, Top = top, Right = width - 24, Bottom = bottom };
         legend.Draw(canvas, 0, 0);
         frame.DrawAxes();

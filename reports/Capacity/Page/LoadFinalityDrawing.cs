@@ -21,7 +21,7 @@ internal static class LoadFinalityDrawing
     public static SvgCanvas Small(StudyView view) => Draw(view, LoadCurve.OfAdvice(view), "figures", (368, 124, 4, 5));
 
     private static Chart Of(StudyView view, IReadOnlyList<LoadCurve> curves, string finding, string subject) =>
-        new(finding, $"{subject}; a marker is the highest sustained load",
+        new(finding, $"{subject}; a marker is the highest sustained load, and the loads beyond it fail",
             narrow => narrow ? Draw(view, curves, "narrow", (368, 208, 4, 5)) : Draw(view, curves, "wide", (648, 196, 6, 3)));
 
     private static SvgCanvas Draw(
@@ -83,7 +83,11 @@ internal static class LoadFinalityDrawing
     private static void Series(ChartFrame frame, LoadCurve curve, int lane, double middle)
     {
         List<(double Rate, double Milliseconds)> points = Clipped(curve, frame.Up!.High);
-        frame.Canvas.Path("line", points.Select(p => frame.Point(p.Rate, p.Milliseconds)));
+        // A load above the knee may have a good finality in a short probe, and still fail because something piles up.
+        int sustained = curve.Knee is { Rate: var highest } ? Math.Max(1, points.Count(p => p.Rate <= highest)) : points.Count;
+        frame.Canvas.Path("line", points.Take(sustained).Select(p => frame.Point(p.Rate, p.Milliseconds)));
+        if (sustained < points.Count)
+            frame.Canvas.Path("line beyond", points.Skip(sustained - 1).Select(p => frame.Point(p.Rate, p.Milliseconds)));
         if (curve.Knee is { } knee)
             SeriesMark.Draw(frame.Canvas, curve.Scenario.Series.Marker, frame.X(knee.Rate), frame.Y(knee.Milliseconds));
         double label = frame.Top - 6 - (15 * lane);

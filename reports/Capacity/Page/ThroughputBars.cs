@@ -97,11 +97,17 @@ internal static class ThroughputBars
         frame.Canvas.Text("bad end", Width, middle + 4, NumberFormat.Short(scenario.Need));
     }
 
-    /// <summary>The label follows the bar, unless the bar has room for it or the line of the planned load is in the way.</summary>
-    public static void Bar(ChartFrame frame, string css, double tps, double top, double need)
+    /// <summary>The label follows the bar, unless the bar has room for it or the line of the planned load is in the way. A load that is
+    /// unknown is null, and must not look like a load of zero.</summary>
+    public static void Bar(ChartFrame frame, string css, double? tps, double top, double need)
     {
-        string label = tps <= 0 ? "none" : css == "best" ? NumberFormat.Count(tps) : LoadWords.About(tps);
-        double end = tps > 0 ? frame.X(tps) : frame.Left, width = SvgCanvas.TextWidth(label);
+        string label = tps switch
+        {
+            null => "no figure",
+            <= 0 => "none",
+            { } load => css == "best" ? NumberFormat.Count(load) : LoadWords.About(load),
+        };
+        double end = tps > 0 ? frame.X(tps.Value) : frame.Left, width = SvgCanvas.TextWidth(label);
         frame.Canvas.Rectangle(css, frame.Left, top, end - frame.Left, BarHeight);
         double mark = need > 0 ? frame.X(need) : double.PositiveInfinity;
         double inside = mark < end && mark > end - width - 8 ? mark : end;

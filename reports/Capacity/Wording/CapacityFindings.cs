@@ -98,7 +98,7 @@ internal static class CapacityFindings
             .Where(s => s.Capacity.Knee is not null && s.LowestCeiling is not null)
             .Select(s => (s.LowestCeiling!.Tps, s.Capacity.Knee!.Mid))];
         if (ranked.Count < 2)
-            return ranked.Count == 0 ? "No order: no scenario has both a ceiling and a knee" : "No order: only one scenario has a knee";
+            return $"Nothing to rank: {(ranked.Count == 0 ? "no scenario has both a ceiling and a knee" : "only one scenario has a knee")}";
         return Agrees(ranked, view.Study.IsThorough ? BisectedResolution : MeasuredResolution)
             ? "Arithmetic and simulation agree on the order" : "Arithmetic and simulation do not agree on the order";
     }

@@ -5,7 +5,7 @@ using Aurigraph.Runs.Progress;
 namespace Aurigraph.CommandLine.Output;
 
 /// <summary>Writes the progress to standard error as lines of <c>key=value</c>: the first after a second, then one every 10 s.
-/// Early results are written at once.</summary>
+/// Early results are written at once, and so is the end of a task that has written a line.</summary>
 internal sealed class ProgressLog(string name) : IProgressTask
 {
     private static readonly TimeSpan BeforeFirst = TimeSpan.FromSeconds(1);
@@ -14,15 +14,17 @@ internal sealed class ProgressLog(string name) : IProgressTask
     private readonly TimeLeft _timeLeft = new();
     private readonly Stopwatch _sinceLine = new();
     private bool _isShown;
+    private bool _isComplete;
 
     /// <inheritdoc/>
     public void Show(double? share, string text, IReadOnlyList<ProgressFact>? facts = null)
     {
         _sinceLine.Start();
         _timeLeft.Update(share);
-        if (_sinceLine.Elapsed < (_isShown ? Pause : BeforeFirst))
+        bool hasJustEnded = _isShown && !_isComplete && share >= 1;
+        if (!hasJustEnded && _sinceLine.Elapsed < (_isShown ? Pause : BeforeFirst))
             return;
-        _isShown = true;
+        (_isShown, _isComplete) = (true, share >= 1);
         _sinceLine.Restart();
         List<ProgressFact> all = [new("task", name)];
         if (share is { } known)

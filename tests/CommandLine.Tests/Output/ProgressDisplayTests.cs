@@ -82,6 +82,28 @@ public sealed partial class ProgressDisplayTests : IDisposable
     }
 
     [Fact]
+    public async Task Without_a_terminal_the_last_line_says_once_that_the_task_is_complete()
+    {
+        var said = new CapturedConsole();
+        await Task.Run(() =>
+        {
+            said.Capture();
+            using IProgressTask task = new ProgressDisplay(null).Begin("small");
+            SpinWait.SpinUntil(
+                () =>
+                {
+                    task.Show(0.5, "half");
+                    return said.Error.Length > 0;
+                },
+                Stuck.After);
+            task.Show(1, "all");
+            task.Show(1, "all");
+        });
+
+        Assert.Matches(@"^progress task=small percent=50 .*\nprogress task=small percent=100 .*\n$", said.Error.ReplaceLineEndings("\n"));
+    }
+
+    [Fact]
     public void A_bar_is_absent_if_the_share_is_unknown()
     {
         using IProgressTask task = _display.Begin("capacity");

@@ -61,6 +61,28 @@ public sealed class AdviceTests
         Assert.Contains("44,000 to 78,000", DecisionTables.Overview(StudyView.Of(study, CapacityReportOptions.Default)).Rows[0]);
     }
 
+    [Theory]
+    [InlineData(null, ">no figure<", ">none<")]
+    [InlineData(0.0, ">none<", ">no figure<")]
+    public void The_chart_of_questions_tells_a_refusal_from_a_design_that_sustains_nothing(double? tps, string shown, string other)
+    {
+        StudyCase[] cases = [new("regions=9", tps, tps) { IsSimulated = true, IsAsked = true }];
+        var view = StudyView.Of(Advised(best: 350_000, divided: 700_000).Study with { Cases = cases }, CapacityReportOptions.Default);
+
+        string chart = CaseBars.Of(view)!.Draw(false).ToString();
+
+        Assert.Contains(shown, chart, StringComparison.Ordinal);
+        Assert.DoesNotContain(other, chart, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void Finality_beyond_the_knee_is_drawn_differently()
+    {
+        var view = StudyView.Of(SampleStudies.Options, CapacityReportOptions.Default);
+
+        Assert.Contains("class=\"line beyond\"", LoadFinalityDrawing.Of(view).Draw(false).ToString(), StringComparison.Ordinal);
+    }
+
     [Fact]
     public void The_first_screen_shows_the_documents_own_settings_and_store()
     {

@@ -197,6 +197,15 @@ public sealed class QuestionTests
     }
 
     [Fact]
+    public void A_row_warns_if_its_regions_do_not_survive_the_loss_of_one()
+    {
+        Assert.Contains("The loss of one region can stop commits, because the validators have no quorum without eu-central.",
+            Effect("validators=3,business=2,regions=2").Warnings());
+        Assert.DoesNotContain(Effect("validators=3,business=2,regions=3").Warnings(),
+            warning => warning.Contains("loss of one region", StringComparison.Ordinal));
+    }
+
+    [Fact]
     public void A_row_repeats_new_warnings_and_says_if_the_caches_ignore_new_memory()
     {
         string onDisk = Small.Replace("state: memory", "state: disk", StringComparison.Ordinal);

@@ -80,8 +80,8 @@ public sealed class KneeSearch(LoadProbe probe, ProbeLog log, double resolution)
                 break;
             if (undecided.Count == 0 && aimed < AimedMax && Aim(passed, failed) is { } aim)
                 (rate, aimed) = (aim, aimed + 1);
-            else if (low * high is { } product)
-                rate = Math.Sqrt(product);
+            else if (low is not null && high is not null)
+                rate = Math.Sqrt(low.Value * high.Value);
             else
                 (rate, step) = ((low * step) ?? (high!.Value / step), step * step);
         }
@@ -133,6 +133,7 @@ public sealed class KneeSearch(LoadProbe probe, ProbeLog log, double resolution)
             return null;
         // At the throughput itself, a queue never settles, so the aim is a third of the resolution below it. A throughput that has
         // collapsed to almost nothing says little, so one step divides the load by four at most.
+        // Only a thorough search goes on after a load near the throughput has passed, because it also needs one that fails.
         double aim = !IsMild(failed!, throughput) ? Math.Max(throughput * _overload, failed!.Rate / 4)
             : passed * resolution >= throughput ? passed!.Value * resolution : throughput / Math.Cbrt(resolution);
         return aim > (passed ?? 0) && aim < failed!.Rate ? aim : null;

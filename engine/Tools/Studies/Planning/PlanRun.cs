@@ -46,14 +46,15 @@ public sealed class PlanRun
     /// <exception cref="CapacityException">No machine of the list is large enough, or a design is no valid scenario.</exception>
     public async Task<PlanAnswer> FindAsync(IProgressDisplay? display)
     {
-        PlanAnswer answer = await SearchAsync(display).ConfigureAwait(false);
+        using IProgressTask? progress = display?.Begin("plan");
+        PlanAnswer answer = await SearchAsync(progress).ConfigureAwait(false);
+        progress?.Show(1, "done");
         return _scenario.Experiment.Costs.Software is not null ? answer
             : answer with { NodeRefusals = [.. NodeRefusals.Limits(answer.Shown.Experiment)] };
     }
 
-    private async Task<PlanAnswer> SearchAsync(IProgressDisplay? display)
+    private async Task<PlanAnswer> SearchAsync(IProgressTask? progress)
     {
-        using IProgressTask? progress = display?.Begin("plan");
         progress?.Show(0, "the recommendation");
         var search = new OrderSearch(_scenario, _target, _rules, _runner)
         {

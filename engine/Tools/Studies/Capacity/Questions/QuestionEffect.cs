@@ -40,6 +40,8 @@ internal sealed class QuestionEffect(LoadedScenario before, LoadedScenario after
         (int was, int left) = (LossesOf(before), LossesOf(after));
         if (left < was)
             added.Add($"The ledger then tolerates the loss of {Counted.Of(left, "validator")} instead of {was}.");
+        if (RegionsOf(after) > 1 && WeakRegionOf(after) is { } weak && (RegionsOf(before) == 1 || WeakRegionOf(before) is null))
+            added.Add($"The loss of one region can stop commits, because {weak}.");
         if (after.Experiment.LooksUpState() && Most(after, c => c.Memory) > Most(before, c => c.Memory)
             && Most(after, c => c.StateCache) <= Most(before, c => c.StateCache))
         {
@@ -49,6 +51,10 @@ internal sealed class QuestionEffect(LoadedScenario before, LoadedScenario after
     }
 
     private static int LossesOf(LoadedScenario scenario) => Tolerance.OfQuorum(scenario.Experiment, LossUnit.Node);
+
+    private static int RegionsOf(LoadedScenario scenario) => scenario.Experiment.Deployment.Containers.DistinctBy(c => c.Region).Count();
+
+    private static string? WeakRegionOf(LoadedScenario scenario) => Tolerance.SinglePoint(scenario.Experiment, LossUnit.Region);
 
     private static ByteCount Most(LoadedScenario scenario, Func<Container, ByteCount> size) =>
         scenario.Experiment.Deployment.Containers.Max(size);
@@ -64,7 +70,7 @@ internal sealed class QuestionEffect(LoadedScenario before, LoadedScenario after
             yield return (what, $"{Counted.Of(deployment.Nodes(role).Count(), "node")} in {Counted.Of(containers, "container")}");
         }
         yield return ("the total cores", NumberFormat.Number(deployment.CoresOf(deployment.Containers)));
-        yield return ("the regions", NumberFormat.Count(deployment.Containers.DistinctBy(container => container.Region).Count()));
+        yield return ("the regions", NumberFormat.Count(RegionsOf(scenario)));
         yield return ("the new records per transaction", NumberFormat.Number(RecordLoad.CreatedBy(scenario.Experiment)));
     }
 }
