@@ -19,6 +19,9 @@ internal sealed unsafe class RocksReads : IKeyValueImage
     /// <summary>The library's number for the count of blocks read from files.</summary>
     private const int BlocksRead = 2;
 
+    /// <summary>The library's number for the bytes of those blocks.</summary>
+    private const int BytesRead = 3;
+
     /// <summary>The library's number for reads that fail where they would need a file.</summary>
     private const int CacheTier = 1;
 
@@ -229,14 +232,15 @@ internal sealed unsafe class RocksReads : IKeyValueImage
     }
 
     /// <summary>What this thread has read since its counters were reset. The library reports index and filter blocks separately only in its
-    /// text report.</summary>
+    /// text report. In some processes that report has no numbers, and then all blocks count as data blocks.</summary>
     private static LookupCost CostSoFar()
     {
-        if (RocksLibrary.Count(_counts, BlocksRead) == 0)
+        long blocks = (long)RocksLibrary.Count(_counts, BlocksRead);
+        if (blocks == 0)
             return new LookupCost(DataBlocks: 0, OtherBlocks: 0, Bytes: 0);
         string text = RocksLibrary.TakeText(RocksLibrary.ReportCounts(_counts, withoutZeros: 1));
         long others = CountIn(text, "index_block_read_count = ") + CountIn(text, "filter_block_read_count = ");
-        return new LookupCost(CountIn(text, "block_read_count = ") - others, others, CountIn(text, "block_read_byte = "));
+        return new LookupCost(blocks - others, others, (long)RocksLibrary.Count(_counts, BytesRead));
     }
 
     private static long CountIn(string text, string name)
