@@ -10,13 +10,18 @@ internal sealed record BundledPackage(string Id, string Version)
     private static readonly string Packages = typeof(BundledPackage).Assembly.GetCustomAttributes<AssemblyMetadataAttribute>()
         .Single(a => a.Key == "NuGetPackageRoot").Value!;
 
-    /// <summary>The packages of the program's lock file that have libraries. Analyzers and build tools have none.</summary>
+    private static readonly JsonObject Loaded =
+        JsonNode.Parse(File.ReadAllText(Path.Combine(AppContext.BaseDirectory, "aurigraph-sim.deps.json")))!["libraries"]!.AsObject();
+
+    /// <summary>The packages of the program's lock file that have libraries, or through which the program loads others. Analyzers and
+    /// build tools are neither.</summary>
     public static IReadOnlyList<BundledPackage> All { get; } =
     [
         .. JsonNode.Parse(File.ReadAllText(RepositoryFolder.PathOf("scenarios/CommandLine/packages.lock.json")))!["dependencies"]!
             .AsObject().First().Value!.AsObject().Where(entry => (string?)entry.Value!["type"] != "Project")
             .Select(entry => new BundledPackage(entry.Key, (string)entry.Value!["resolved"]!))
-            .Where(package => package.Files.Any(file => file.Split('/')[0] is "lib" or "runtimes"))
+            .Where(package => package.Files.Any(file => file.Split('/')[0] is "lib" or "runtimes")
+                || Loaded.ContainsKey($"{package.Id}/{package.Version}"))
             .OrderBy(package => package.Id, StringComparer.OrdinalIgnoreCase),
     ];
 
