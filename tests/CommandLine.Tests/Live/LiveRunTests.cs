@@ -30,6 +30,20 @@ public sealed class LiveRunTests
     }
 
     [Fact]
+    public async Task A_node_process_tells_the_blocks_of_accounts_from_those_of_indexes_and_filters()
+    {
+        using var folder = ScenarioFolder.With("live.yaml", LiveScenario.Text);
+
+        // This cache cannot even hold the indexes.
+        (await folder.RunAsProcessAsync("run", "live.yaml", "--live", "--set", "storage.cache=1MB", "--set", "workload.accounts.count=2M",
+            "--set", "deployment.containers=[{role: validator, cores: 2, memory: 1GB}]", "--set", "workload.submitTo=validator")).Exits(0);
+
+        JsonElement storage = LiveScenario.Summary(folder).GetProperty("storage");
+        Assert.InRange(storage.GetProperty("readsPerTransaction").GetDouble(), 3, 10);
+        Assert.InRange(storage.GetProperty("cacheHitRatio").GetDouble(), -0.2, 0.5);
+    }
+
+    [Fact]
     public async Task Live_and_simulated_runs_reach_the_same_state_hash_in_ledger_version_2()
     {
         // A single validator never loses its leadership, and each transaction has its own batch: so the order is that of the arrivals on

@@ -10,7 +10,17 @@ internal static unsafe partial class RocksLibrary
 {
     private const string Name = "rocksdb";
 
-    static RocksLibrary() => AssemblyLoadContext.GetLoadContext(typeof(RocksLibrary).Assembly)?.ResolvingUnmanagedDll += LoadForMusl;
+    /// <summary>RTLD_LAZY, RTLD_NOLOAD and RTLD_GLOBAL on Linux: makes a library that is already loaded visible to all later ones.</summary>
+    private const int ShareLoaded = 0x1 | 0x4 | 0x100;
+
+    static RocksLibrary()
+    {
+        // RocksDB contains a copy of the C++ library, and the runtime has loaded the system's. Unless the system's is visible, RocksDB
+        // mixes its own code with the other's tables of locales, and can no longer write numbers to a stream.
+        if (OperatingSystem.IsLinux())
+            _ = OpenShared("libstdc++.so.6", ShareLoaded); // It fails only if there is no second copy.
+        AssemblyLoadContext.GetLoadContext(typeof(RocksLibrary).Assembly)?.ResolvingUnmanagedDll += LoadForMusl;
+    }
 
     /// <summary>Copies a text that the library returned, such as an error, and frees it.</summary>
     public static string TakeText(nint text)
@@ -31,6 +41,9 @@ internal static unsafe partial class RocksLibrary
     /// <summary>The package has the library for musl under another name.</summary>
     private static nint LoadForMusl(Assembly assembly, string name) =>
         name == Name && NativeLibrary.TryLoad("rocksdb-musl", assembly, null, out nint library) ? library : 0;
+
+    [LibraryImport("libc", EntryPoint = "dlopen", StringMarshalling = StringMarshalling.Utf8)]
+    private static partial nint OpenShared(string file, int flags);
 
     [LibraryImport(Name, EntryPoint = "rocksdb_free")]
     internal static partial void Free(nint memory);

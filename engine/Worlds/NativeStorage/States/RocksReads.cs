@@ -232,7 +232,7 @@ internal sealed unsafe class RocksReads : IKeyValueImage
     }
 
     /// <summary>What this thread has read since its counters were reset. The library reports index and filter blocks separately only in its
-    /// text report. In some processes that report has no numbers, and then all blocks count as data blocks.</summary>
+    /// text report.</summary>
     private static LookupCost CostSoFar()
     {
         long blocks = (long)RocksLibrary.Count(_counts, BlocksRead);
