@@ -30,7 +30,6 @@ internal static class ReferencePriors
         new(CostKey.MessagePerByte, 1, NodeCost.WritePerByte), // From a profile of a leader instead: both are mostly one copy.
         new(NodeCost.FlushPerByte, 0.4, CostKey.StoreMergePerByte),
         new(NodeCost.ColdHandOver, 1.6, NodeCost.ColdWakeUp),
-        new(NodeCost.IdlePerNode, 0.2, NodeCost.IdlePerProcess),
         new(NodeCost.UncompiledPerRequest, 4, NodeCost.UncompiledPerMessage),
         new(NodeCost.ColdRequest, 0.9, NodeCost.ColdWakeUp),
     ];
