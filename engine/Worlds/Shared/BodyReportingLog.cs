@@ -44,6 +44,9 @@ public sealed class BodyReportingLog(ILogStore store, NodeId node, INodeProbe pr
     public RecoveredLog Recover() => store.Recover();
 
     /// <inheritdoc/>
+    public IReadOnlyCollection<BatchReference> UnnamedBodies() => store.UnnamedBodies();
+
+    /// <inheritdoc/>
     public void RaiseIncarnation(long incarnation, IActorRef replyTo, object completion) =>
         store.RaiseIncarnation(incarnation, replyTo, completion);
 

@@ -19,6 +19,8 @@ internal sealed class StandInDisk(int kept) : ILogStore, IArchive
 
     public RecoveredLog Recover() => new(Incarnation: 0, State: null, Bodies: []);
 
+    public IReadOnlyCollection<BatchReference> UnnamedBodies() => [];
+
     public void SaveDiskGeneration(DiskGeneration diskGeneration, IActorRef replyTo, object completion)
     {
         DiskGeneration = diskGeneration;

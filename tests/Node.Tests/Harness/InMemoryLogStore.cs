@@ -65,7 +65,9 @@ internal sealed class InMemoryLogStore(Kernel kernel) : ILogStore
     public void RestoreBody(BatchReference reference) => _unnamed[Key(reference.Id)] = reference;
 
     public RecoveredLog Recover() => new(_incarnation, _ran ? new RestoredState(_state, Entries.ToArray(), LogBegin: Begin,
-        Checksums: [.. Entries.Select(e => e.Index == Corrupted ? ~e.Checksum : e.Checksum)]) : null, _unnamed.Values.ToArray());
+        Checksums: [.. Entries.Select(e => e.Index == Corrupted ? ~e.Checksum : e.Checksum)]) : null, UnnamedBodies());
+
+    public IReadOnlyCollection<BatchReference> UnnamedBodies() => _unnamed.Values.ToArray();
 
     public void RaiseIncarnation(long incarnation, IActorRef replyTo, object completion) =>
         Write(() => _incarnation = incarnation, replyTo, completion);

@@ -370,7 +370,7 @@ internal sealed class ReplicaActor : UntypedActor, ICoreEnvironment
         ReviewRecentBodies();
         _states.CheckCatchUps(node => node.Role == NodeRole.Validator ? _core.ConfirmedBy(node) : _stream.CreditedBy(node));
         _log.Reconsider(_stream.Claims.Concat(_states.Claims));
-        _ordering.CheckTimeouts(_ports.Clock.Now, () => _ports.Log.Recover().Bodies);
+        _ordering.CheckTimeouts(_ports.Clock.Now, _ports.Log.UnnamedBodies);
         _operations.DropOld(_ports.Clock.Now);
         _checkTimer.Set(CheckInterval * _settings.Slowdown);
     }

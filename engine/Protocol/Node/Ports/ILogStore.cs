@@ -22,6 +22,9 @@ public interface ILogStore
     /// <summary>Returns what this node and its earlier incarnations have stored.</summary>
     RecoveredLog Recover();
 
+    /// <summary>Returns the durable bodies that no entry names. Unlike <see cref="Recover"/>, it does not copy the log.</summary>
+    IReadOnlyCollection<BatchReference> UnnamedBodies();
+
     /// <summary>Stores a higher incarnation number. Sends <paramref name="completion"/> to <paramref name="replyTo"/> once it is
     /// durable.</summary>
     void RaiseIncarnation(long incarnation, IActorRef replyTo, object completion);

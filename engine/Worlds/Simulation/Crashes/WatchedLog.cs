@@ -35,6 +35,9 @@ internal sealed class WatchedLog : ILogStore
     public RecoveredLog Recover() => _store.Recover();
 
     /// <inheritdoc/>
+    public IReadOnlyCollection<BatchReference> UnnamedBodies() => _store.UnnamedBodies();
+
+    /// <inheritdoc/>
     public void SaveDiskGeneration(DiskGeneration diskGeneration, IActorRef replyTo, object completion)
     {
         Expect(_latest with { Generation = diskGeneration });

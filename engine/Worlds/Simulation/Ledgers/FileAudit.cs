@@ -47,7 +47,7 @@ internal static class FileAudit
     public static IEnumerable<string> Strays(StoresOnFiles stores, ExperimentDefinition experiment)
     {
         bool dropsSoon = experiment.Simulation.Constants.Of(NodeConstant.UnreferencedBodyMs, Duration.FromSeconds(1)) <= RetentionMax;
-        if (dropsSoon && stores.Log.Recover().Bodies.FirstOrDefault() is { } stray)
+        if (dropsSoon && stores.Log.UnnamedBodies().FirstOrDefault() is { } stray)
             yield return $"the log of {stores.Settings.Node} keeps the body of {stray.Id}, which no entry names";
     }
 

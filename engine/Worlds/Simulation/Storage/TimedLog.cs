@@ -53,6 +53,9 @@ internal sealed class TimedLog(ILogStore store, ModelledTimes times) : ILogStore
     public RecoveredLog Recover() => store.Recover();
 
     /// <inheritdoc/>
+    public IReadOnlyCollection<BatchReference> UnnamedBodies() => store.UnnamedBodies();
+
+    /// <inheritdoc/>
     public void RaiseIncarnation(long incarnation, IActorRef replyTo, object completion) =>
         store.RaiseIncarnation(incarnation, replyTo, completion);
 

@@ -72,7 +72,10 @@ internal sealed class VirtualLogStore(VirtualDisk disk, int node, StoredBodies b
         _incarnation,
         !_hasRun ? null
             : new RestoredState(_state, [.. _entries.Select(BatchPayload.WithoutBody)], LogBegin: Begin, Checksums: _checksums.ToArray()),
-        bodies.Unnamed(_self));
+        UnnamedBodies());
+
+    /// <inheritdoc/>
+    public IReadOnlyCollection<BatchReference> UnnamedBodies() => bodies.Unnamed(_self);
 
     /// <inheritdoc/>
     public void SaveDiskGeneration(DiskGeneration diskGeneration, IActorRef replyTo, object completion) =>

@@ -110,6 +110,13 @@ internal sealed class DurableLogStore : ILogStore, IDisposable
     }
 
     /// <inheritdoc/>
+    public IReadOnlyCollection<BatchReference> UnnamedBodies()
+    {
+        lock (_gate)
+            return [.. _contents.Unnamed];
+    }
+
+    /// <inheritdoc/>
     public void RaiseIncarnation(long incarnation, IActorRef replyTo, object completion) =>
         _writer.Enqueue(new QueuedWrite(() => _writes.WriteIncarnation(incarnation), RecordBytes, replyTo, completion));
 
