@@ -10,7 +10,7 @@ internal static unsafe partial class RocksLibrary
 {
     private const string Name = "rocksdb";
 
-    /// <summary>RTLD_LAZY, RTLD_NOLOAD and RTLD_GLOBAL on Linux: makes a library that is already loaded visible to all later ones.</summary>
+    /// <summary>RTLD_LAZY, RTLD_NOLOAD and RTLD_GLOBAL on Linux. They make a loaded library visible to all later ones.</summary>
     private const int ShareLoaded = 0x1 | 0x4 | 0x100;
 
     static RocksLibrary()
