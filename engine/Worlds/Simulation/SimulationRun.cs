@@ -52,12 +52,14 @@ public static class SimulationRun
     /// <param name="experiment">The experiment to run. Its window is the longest that the caller wants.</param>
     /// <param name="identity">Version and machine, copied into the result.</param>
     /// <param name="looks">The lengths of the window at which the caller looks, ascending.</param>
+    /// <param name="stepMax">The longest time between two samples of the steadiness series; at least one slice.</param>
     /// <param name="isEnough">Takes the partial result so far, and returns whether the window ends.</param>
     /// <param name="cancellation">Ends the run early. The result then holds what was measured so far and is marked partial.</param>
-    public static RunResult Sample(ExperimentDefinition experiment, RunIdentity identity, IEnumerable<Duration> looks,
+    public static RunResult Sample(ExperimentDefinition experiment, RunIdentity identity, IEnumerable<Duration> looks, Duration stepMax,
         Func<RunResult, bool> isEnough, CancellationToken cancellation)
     {
         using var world = new SimulatedWorld(experiment, new Trace());
+        world.Recorder.Transactions.Steadiness.LimitStep(stepMax);
         Queue<VirtualTime> due = new(looks.Select(length => world.Window.Start + length));
         return Measure(world, identity, Look, cancellation);
 

@@ -1,4 +1,5 @@
 using Aurigraph.Capacity.Search;
+using Aurigraph.Capacity.SteadyStates;
 using Aurigraph.Experiment;
 using Aurigraph.Measurement;
 using CsCheck;
@@ -113,28 +114,31 @@ public sealed class KneeSearchTests
     }
 
     [Theory]
-    [InlineData(200)]
-    [InlineData(1_000)]
-    [InlineData(9_000)]
-    public async Task With_rare_calls_the_knee_is_a_range_around_the_load_that_reaches_the_limit(double guess)
+    [InlineData(200, 2)]
+    [InlineData(1_000, 2)]
+    [InlineData(9_000, 2)]
+    [InlineData(200, 1)]
+    [InlineData(9_000, 1)]
+    public async Task With_rare_calls_the_knee_is_a_range_around_the_load_that_reaches_the_limit(double guess, double power)
     {
-        // Calls that meet make 1 % of the transactions late at 1,000 TPS, and four times as many at twice the load.
-        static RunResult Late(RunResult result) => result with
+        // 1 % of the transactions are late at 1,000 TPS. That share grows with the square of the load if it takes two calls to delay them.
+        RunResult Late(RunResult result) => result with
         {
             Thresholds = [new ThresholdOutcome("finality.p99 < 500ms", 400, true, false)],
-            FinalityCurve = [new(0, 10), new(Math.Max(1, 100 - Math.Pow(result.Throughput.OfferedTps / 1_000, 2)), 500), new(100, 900)],
+            FinalityCurve = [new(0, 10), new(Math.Max(1, 100 - Math.Pow(result.Throughput.OfferedTps / 1_000, power)), 500), new(100, 900)],
         };
         ExperimentDefinition design = SampleRun.Network(0, "thresholds=[finality.p99 < 500ms]",
             "workload.mix=[{name: pay, share: 99.98%}, {name: rare, share: 0.02%, cpu: 400ms}]");
         var probe = new LoadProbe(new ScriptedRunner(_ => 1e6, Late), design.Thresholds);
+        var log = new ProbeLog();
 
-        FoundKnee found = await new KneeSearch(probe, new ProbeLog(), KneeSearch.UsualResolution)
-            .FindAsync(design, 1, guess, CancellationToken.None);
+        FoundKnee found = await new KneeSearch(probe, log, KneeSearch.UsualResolution).FindAsync(design, 1, guess, CancellationToken.None);
 
         (double low, double high) = (found.Bracket.Sustained!.Value, found.Bracket.Refused!.Value);
         Assert.InRange(1_000, low * 1.1, high);
         Assert.InRange(high, low, 2 * low);
         Assert.Contains("calls of the kind `rare` are too rare", found.Undecided!.Reason, StringComparison.Ordinal);
+        Assert.InRange(log.Of(design, 1).Count(tried => tried.Outcome == SteadyOutcome.Undecided), 1, 3);
     }
 
     private static Task<FoundKnee> FindAsync(ScriptedRunner runner, double guess, double resolution = KneeSearch.UsualResolution,

@@ -42,7 +42,7 @@ public sealed class RareCallsTests
     {
         var length = ProbeLength.Of(Mix(0.02, "400ms", "workload.queries.perTransaction=1"), Target, ProbeCare.Usual);
 
-        double secondsPerSample = length.Most.Seconds / SteadinessSeries.SamplesMax;
+        double secondsPerSample = Math.Min(length.Most.Seconds / SteadinessSeries.SamplesMax, ProbeLength.StepMax.Seconds);
         Assert.True(secondsPerSample > 5 * SteadinessSeries.SliceSeconds);
         // The load rises during the first half of the warm-up.
         Assert.True(length.Warmup.Seconds / 2 > 5 * secondsPerSample);

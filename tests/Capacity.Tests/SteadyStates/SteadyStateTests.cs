@@ -132,6 +132,30 @@ public sealed class SteadyStateTests
     }
 
     [Theory]
+    [InlineData(0.2, SteadyOutcome.Sustained, false)]
+    [InlineData(0.6, SteadyOutcome.Undecided, true)]
+    [InlineData(0.9, SteadyOutcome.Undecided, false)]
+    [InlineData(1.25, SteadyOutcome.Undecided, true)]
+    [InlineData(1.6, SteadyOutcome.MissesServiceLevel, false)]
+    public void With_rare_calls_a_probe_goes_on_only_while_a_longer_window_promises_a_verdict(
+        double percentLate, SteadyOutcome outcome, bool goesOn)
+    {
+        Threshold limit = new("finality.p99 < 200ms", "finality.p99", "<", 200);
+        RunResult soFar = Steady with
+        {
+            FinalityCurve = [new(0, 10), new(100 - percentLate, 200), new(100, 400)],
+            Thresholds = [new ThresholdOutcome(limit.Expression, 200, Passed: percentLate < 1, Undecided: false)],
+        };
+        // The limit allows just over ten of these clusters in the 9 s so far.
+        var calls = new RareCalls("rare", PerSecond: 10, ClusterSeconds: 0.0085, ShareMin: 0.01);
+        var length = new ProbeLength(Seconds(2), Seconds(1), Seconds(calls.SecondsToPass), Seconds(calls.SecondsToGiveUp)) { Calls = calls };
+
+        SteadyVerdict verdict = SteadyState.Judge(Experiment with { Thresholds = [limit] }, soFar, length);
+
+        Assert.Equal((outcome, goesOn), (verdict.Outcome, verdict.IsDoubtful));
+    }
+
+    [Theory]
     [InlineData(true, SteadyOutcome.Sustained)]
     [InlineData(false, SteadyOutcome.Overloaded)]
     public void Transactions_without_an_answer_count_only_when_the_run_is_over(bool goesOn, SteadyOutcome outcome) => Assert.Equal(

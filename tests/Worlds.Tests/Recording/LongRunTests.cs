@@ -53,6 +53,18 @@ public sealed class LongRunTests
         Assert.Equal(172_800, series.InFlight.Count * series.StepSeconds, series.StepSeconds);
     }
 
+    [Theory]
+    [InlineData(100, 0.1)]
+    [InlineData(28_800, 1)]
+    public void A_limit_on_the_step_changes_only_the_samples_of_a_long_run(double plannedSeconds, double stepSeconds)
+    {
+        var recorder = new SteadinessRecorder(new RunWindow(At(0), At(plannedSeconds)));
+
+        recorder.LimitStep(Duration.FromSeconds(1));
+
+        Assert.Equal(stepSeconds, recorder.Series(At(0)).StepSeconds, tolerance: 1e-9);
+    }
+
     [Fact]
     public void The_lag_of_a_node_that_stopped_long_ago_covers_all_entries()
     {

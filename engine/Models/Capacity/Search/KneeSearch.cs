@@ -1,6 +1,7 @@
 using Aurigraph.Capacity.SteadyStates;
 using Aurigraph.Capacity.Study;
 using Aurigraph.Experiment;
+using MathNet.Numerics.Statistics;
 
 namespace Aurigraph.Capacity.Search;
 
@@ -15,8 +16,9 @@ namespace Aurigraph.Capacity.Search;
 /// <para>If a failure shows no throughput, or the throughput has proved misleading, the search steps away until one load has passed and
 /// one has failed. It then bisects between them on a logarithmic scale.</para>
 /// <para>Some loads have <see cref="RareCalls"/>: transactions that seldom occur, but delay all others for a long time. A probe near the
-/// knee may meet too few of them to decide. The search then closes in on the undecided loads from both sides, and gives a range. The knee
-/// is still the highest load that passed.</para>
+/// knee meets too few of them to decide, and the further a load is from the knee, the sooner it is decided. So the search does not close
+/// in on undecided loads. It looks for a load below them that passes and a load above them that fails, almost a factor of two apart, and
+/// gives that range. The knee is still the highest load that passed.</para>
 /// <para>A rate that is not known yet is null, and every comparison with it is false.</para></summary>
 /// <param name="probe">Tests one rate.</param>
 /// <param name="log">Records every probe.</param>
@@ -26,11 +28,15 @@ public sealed class KneeSearch(LoadProbe probe, ProbeLog log, double resolution)
     /// <summary>The resolution of a knee that a study states, unless it is thorough. Seeds differ by about this much.</summary>
     public const double UsualResolution = 1.03;
 
-    /// <summary>The resolution at both ends of an undecided range. Chance moves them by more.</summary>
-    private const double RangeResolution = 1.06;
+    /// <summary>The resolution of a knee that lies among undecided loads.</summary>
+    private const double RangeWidth = 1.9;
 
-    /// <summary>A range is not narrowed below this factor, because each probe in it is long.</summary>
-    private const double RangeWidth = 1.8;
+    /// <summary>The part of a range that lies below those loads, on a logarithmic scale. A pass needs more evidence than a
+    /// failure.</summary>
+    private const double RangeShareBelow = 0.6;
+
+    /// <summary>Each undecided probe is long, so after this many the search gives the wider range that it has.</summary>
+    private const int UndecidedMax = 8;
 
     /// <summary>A search that has not ended by then gives the wider bracket that it has.</summary>
     private const int ProbesMax = 40;
@@ -66,24 +72,27 @@ public sealed class KneeSearch(LoadProbe probe, ProbeLog log, double resolution)
         for (int probes = 0; probes < ProbesMax; probes++)
         {
             rate = SteadyLoad.Rounded(Math.Clamp(rate, Lowest, Math.Max(Lowest, Highest)));
+            if (undecided.Exists(tried => tried.Rate == rate))
+                break;
             (Probe answer, SteadyRun run) = await probe.RunAsync(design, rate, seed, cancellation).ConfigureAwait(false);
             log.Add(design, answer);
-            // A load that passes above an undecided one was lucky.
-            if (answer.Outcome == SteadyOutcome.Undecided || (answer.IsSustained && undecided.Exists(lower => lower.Rate < rate)))
-                (undecided, step) = ([.. undecided.Append(answer).OrderBy(one => one.Rate)], Math.Sqrt(RangeWidth));
+            if (answer.Outcome == SteadyOutcome.Undecided)
+                undecided = [.. undecided.Append(answer).OrderBy(one => one.Rate)];
             else if (answer.IsSustained)
-                (passed, passing) = (rate, run);
+                (passed, passing, undecided) = (rate, run, undecided.FindAll(higher => higher.Rate > rate));
             else
                 (failed, undecided) = (answer, undecided.FindAll(lower => lower.Rate < rate));
 
-            if (OpenGap(passed, undecided, failed) is not var (low, high))
+            if (IsDone(passed, undecided, failed))
                 break;
-            if (undecided.Count == 0 && aimed < AimedMax && Aim(passed, failed) is { } aim)
+            if (undecided.Count > 0)
+                rate = EndOfRange(passed, undecided, failed?.Rate);
+            else if (aimed < AimedMax && Aim(passed, failed) is { } aim)
                 (rate, aimed) = (aim, aimed + 1);
-            else if (low is not null && high is not null)
-                rate = Math.Sqrt(low.Value * high.Value);
+            else if (passed is not null && failed is not null)
+                rate = Math.Sqrt(passed.Value * failed.Rate);
             else
-                (rate, step) = ((low * step) ?? (high!.Value / step), step * step);
+                (rate, step) = ((passed * step) ?? (failed!.Rate / step), step * step);
         }
         var bracket = new KneeBracket(passed, failed?.Rate) { Measured = undecided.Count == 0 ? Measured(passed, failed) : null };
         string reason = undecided is [var first, ..] ? first.Reason : WhyBisected(passed, failed);
@@ -105,21 +114,24 @@ public sealed class KneeSearch(LoadProbe probe, ProbeLog log, double resolution)
         _ => "its throughput collapses under overload",
     };
 
-    /// <summary>The two rates between which the search goes on, of which one may be unknown; null if it is done.</summary>
-    private (double? Low, double? High)? OpenGap(double? passed, List<Probe> undecided, Probe? failed)
+    /// <summary>The next rate for a range around some undecided loads. Their geometric mean is the best guess at the knee.</summary>
+    private static double EndOfRange(double? passed, List<Probe> undecided, double? failed)
     {
-        if (undecided.Count == 0)
-            return Measured(passed, failed) is null && IsOpen(passed, failed?.Rate, resolution) ? (passed, failed?.Rate) : null;
-        (double lowest, double highest) = (undecided[0].Rate, undecided[^1].Rate);
-        if (passed is null)
-            return IsOpen(null, lowest, RangeResolution) ? (null, lowest) : null;
-        bool isWiderBelow = lowest / passed > failed?.Rate / highest;
-        double? low = isWiderBelow ? passed : highest, high = isWiderBelow ? lowest : failed?.Rate;
-        return IsOpen(passed, failed?.Rate, RangeWidth) && IsOpen(low, high, RangeResolution) ? (low, high) : null;
+        double low = undecided.Select(one => one.Rate).GeometricMean() / Math.Pow(RangeWidth, RangeShareBelow);
+        if (passed * RoundedOff >= low)
+            return passed!.Value * RangeWidth;
+        // A load that completes the range with a known failure saves a probe.
+        return failed / RangeWidth is { } completing && completing > low && completing * RoundedOff < undecided[0].Rate ? completing : low;
     }
 
-    private bool IsOpen(double? low, double? high, double factor) =>
-        !(high <= low * factor * RoundedOff || low >= SteadyLoad.Rounded(Highest) || high <= SteadyLoad.Rounded(Lowest));
+    private bool IsDone(double? passed, List<Probe> undecided, Probe? failed)
+    {
+        if (passed >= SteadyLoad.Rounded(Highest) || failed?.Rate <= SteadyLoad.Rounded(Lowest))
+            return true;
+        double? width = failed?.Rate / passed / RoundedOff;
+        return undecided.Count == 0 ? width <= resolution || Measured(passed, failed) is not null
+            : width <= RangeWidth || (width is not null && undecided.Count >= UndecidedMax);
+    }
 
     /// <summary>The throughput of a mild overload, if a load within the resolution of it has passed; otherwise null.</summary>
     private double? Measured(double? passed, Probe? failed) =>

@@ -32,6 +32,9 @@ public sealed record ProbeLength(Duration Warmup, Duration FirstLook, Duration L
 
     private static readonly Duration Second = Duration.FromSeconds(1);
 
+    /// <summary>The longest time between two samples. A probe that may last for hours is also judged after its first minute.</summary>
+    public static Duration StepMax => Second;
+
     /// <summary>The time after which the load repeats; null if it is even. Every window has whole periods.</summary>
     public Duration? Period { get; init; }
 
@@ -53,7 +56,7 @@ public sealed record ProbeLength(Duration Warmup, Duration FirstLook, Duration L
         double stall = design.Pauses is not null || ToMeetCheckpoints(design, target.Tps) > 0 ? StallSeconds : 0;
         var met = RareCalls.Of(design, target);
         RareCalls? judged = care.JudgesRareCalls ? met : null;
-        double sample = judged?.SecondsToGiveUp / SteadinessSeries.SamplesMax ?? 0;
+        double sample = Math.Min(judged?.SecondsToGiveUp / SteadinessSeries.SamplesMax ?? 0, StepMax.Seconds);
         Duration warmup = Whole(care.Seconds / 4, WarmupFinalities * finality, cold, WarmupSamples * sample);
         Duration firstLook = LoadPeriods.Whole(design.Workload, Whole(Steps * finality, Steps * longestCall, stall, LookSamples * sample));
         Duration plain = Whole(care.Seconds, care.Transactions / target.Tps, ForCheckpoints(design, target.Tps).Seconds);

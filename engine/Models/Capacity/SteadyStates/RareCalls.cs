@@ -26,22 +26,26 @@ public sealed record RareCalls(string Kind, double PerSecond, double ClusterSeco
     /// <summary>Beyond this utilisation, queues are so long that an overload shows without any statistics.</summary>
     private const double BusyMax = 0.7;
 
-    // The clusters that the strictest limit allows in the shortest and in the longest window of a probe. Clusters differ much in size, so
-    // a window that allows only a few would often pass by luck.
+    /// <summary>The clusters that the strictest limit allows in the shortest window of a probe. Clusters differ much in size, so a window
+    /// that allows only a few would often pass by luck.</summary>
     private const double ClustersLeast = 10;
-    private const double ClustersMost = 30;
 
-    /// <summary>No probe waits longer than this many seconds, which take about a minute to simulate for a small network.</summary>
-    private const double SecondsMax = 4_800;
+    /// <summary>The shortest window is at most this many seconds, which take about a minute to simulate for a small network.</summary>
+    private const double LeastSecondsMax = 4_800;
+
+    /// <summary>The longest window is this many times the shortest. Only a probe that is on its way to a verdict gets that far.</summary>
+    private const double Patience = 6;
 
     /// <summary>The seconds in which a run meets enough calls to show their usual effect; at most five minutes.</summary>
     public double SecondsToMeet => Math.Min(300, Math.Ceiling(CallsMin / PerSecond));
 
     /// <summary>The shortest window that can show that every limit holds, in seconds.</summary>
-    public double SecondsToPass => Math.Max(SecondsToMeet, SecondsFor(ClustersLeast));
+    public double SecondsToPass => Math.Max(SecondsToMeet, SecondsForClusters);
 
     /// <summary>The seconds after which a load that is still in doubt is left undecided.</summary>
-    public double SecondsToGiveUp => Math.Max(SecondsToMeet, SecondsFor(ClustersMost));
+    public double SecondsToGiveUp => Math.Max(SecondsToMeet, Patience * SecondsForClusters);
+
+    private double SecondsForClusters => Math.Min(LeastSecondsMax, Math.Ceiling(ClustersLeast * ClusterSeconds / ShareMin));
 
     /// <summary>Returns the rare calls of a design at a load; null if there are none, or if they run for too little of the time to
     /// break any limit.</summary>
@@ -74,6 +78,4 @@ public sealed record RareCalls(string Kind, double PerSecond, double ClusterSeco
     /// <param name="seconds">The length of the window.</param>
     public double Excess(double share, double allowed, double seconds) =>
         2 * (Math.Sqrt(share * seconds / ClusterSeconds) - Math.Sqrt(allowed * seconds / ClusterSeconds));
-
-    private double SecondsFor(double clusters) => Math.Min(SecondsMax, Math.Ceiling(clusters * ClusterSeconds / ShareMin));
 }

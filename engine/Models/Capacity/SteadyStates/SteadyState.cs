@@ -54,6 +54,7 @@ public sealed class SteadyState
     private readonly Duration? _period;
     private readonly RareCalls? _calls;
     private readonly int _from;
+    private readonly bool _isProbe;
 
     // The shortest window in which a load can pass.
     private readonly double _leastSeconds;
@@ -67,7 +68,7 @@ public sealed class SteadyState
         (_experiment, _result) = (ProbeLength.AsRun(experiment, result), result);
         _period = length is null ? LoadPeriods.Of(experiment.Workload with { Trace = null }) : length.Period;
         _calls = length is null ? RareCalls.Of(experiment, new PlanTarget(Stated, experiment.Thresholds)) : length.Calls;
-        _from = _series.SamplesBefore(experiment.Warmup);
+        (_from, _isProbe) = (_series.SamplesBefore(experiment.Warmup), length is not null);
         _leastSeconds = (length?.Least ?? experiment.Duration).Seconds;
         if (length is null && _period is { } period && Stated > 0 && ProbeLength.ToMeetCheckpoints(experiment, Stated) > 0)
             _cycle = LoadPeriods.Cycle(experiment, period);
@@ -287,8 +288,12 @@ public sealed class SteadyState
         double excess = calls.Excess(share, allowed, Seconds);
         // The throughput between two clusters says nothing about the load that would pass.
         double? keptUp = failure.KeptUpTps < LoadShares.CarriedBriefly * Offered ? failure.KeptUpTps : null;
-        return excess >= ExcessToFail ? failure with { IsDoubtful = excess < ExcessCertain, KeptUpTps = keptUp }
-            : excess > ExcessToPass ? Undecided(calls) : Passes;
+        bool mayEnd = _isProbe && Seconds >= calls.SecondsToPass;
+        if (excess >= ExcessToFail)
+            return failure with { IsDoubtful = excess < ExcessCertain && !mayEnd, KeptUpTps = keptUp };
+        // A probe gives up early if its share is so close to the limit that even the longest window would leave it undecided.
+        bool staysUndecided = calls.Excess(share, allowed, calls.SecondsToGiveUp) is > ExcessToPass and < ExcessToFail;
+        return excess > ExcessToPass ? Undecided(calls) with { IsDoubtful = !(mayEnd && staysUndecided) } : Passes;
     }
 
     /// <summary>What has no answer in a partial result may still get one.</summary>

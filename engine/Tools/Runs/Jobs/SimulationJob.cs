@@ -21,7 +21,8 @@ public sealed record SimulationJob(ExperimentDefinition Experiment) : IJob<RunRe
     {
         using var stop = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
         var recovery = new RecoveryWatch(Experiment);
-        RunResult result = End.Probe is { } length ? SimulationRun.Sample(Experiment, Anywhere, length.Looks(), IsEnough, stop.Token)
+        RunResult result = End.Probe is { } length
+            ? SimulationRun.Sample(Experiment, Anywhere, length.Looks(), ProbeLength.StepMax, IsEnough, stop.Token)
             : SimulationRun.Execute(Experiment, Anywhere, End.AfterRecovery ? Watch : null, stop.Token).Result;
         cancellation.ThrowIfCancellationRequested();
         return ResultCompletion.Complete(result, End.Probe is null ? Experiment : ProbeLength.AsRun(Experiment, result));

@@ -10,9 +10,6 @@ public sealed class SteadinessRecorder(RunWindow window)
     /// <summary>Length of a slice.</summary>
     public static readonly Duration Slice = Duration.FromMilliseconds(100);
 
-    private readonly long _slicesPerSample =
-        Math.Max(1, (long)Math.Ceiling(window.End.Seconds / Slice.Seconds / SteadinessSeries.SamplesMax));
-
     private readonly VirtualTime _middle = window.Start + (window.Length / 2);
     private readonly LatencyHistogram[] _halves = [new(), new()];
     private readonly List<long> _inFlight = [];
@@ -21,6 +18,12 @@ public sealed class SteadinessRecorder(RunWindow window)
     private VirtualTime _lastFinal = window.Start;
     private Duration _longestGap;
     private long _slices;
+    private long _slicesPerSample = Math.Max(1, (long)Math.Ceiling(window.End.Seconds / Slice.Seconds / SteadinessSeries.SamplesMax));
+
+    /// <summary>Limits the time between two samples, even if that gives more than <see cref="SteadinessSeries.SamplesMax"/> of them. Call
+    /// it before the run starts.</summary>
+    /// <param name="step">At least one slice.</param>
+    public void LimitStep(Duration step) => _slicesPerSample = Math.Min(_slicesPerSample, step.Nanoseconds / Slice.Nanoseconds);
 
     /// <summary>Returns the finality of the transactions due in the measurement window.</summary>
     public LatencyHistogram Whole()
