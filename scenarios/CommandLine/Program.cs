@@ -38,6 +38,7 @@ public static class Program
                 MachineCode.Ensure(Console.Error.WriteLine, CancellationToken.None);
             if (arguments is ["node", ..] && ThisProcess.IsProgram)
                 NodeEnvironment.RestartIfMissing();
+            StudyRuntime.RestartIfStudy(arguments);
             StartupProfile.Start(arguments);
             return Invoke(arguments);
         }

@@ -1,4 +1,5 @@
 using System.Text.Json;
+using Aurigraph.CommandLine.Execution;
 using Aurigraph.CommandLine.Tests.Running;
 using Aurigraph.Runs.Tests;
 
@@ -94,6 +95,23 @@ public sealed class CapacityCommandTests : IDisposable
         using var document = JsonDocument.Parse(await File.ReadAllTextAsync(_folder["study/incomplete/capacity.json"]));
         Assert.True(document.RootElement.GetProperty("unfinished")[0].GetProperty("estimatedKneeTps").GetDouble() > 0);
     }
+
+    [Requires(Need.Linux)]
+    public void A_study_starts_again_with_profile_guided_optimisation()
+    {
+        using var process = CommandProcess.StartThrough(["env", "-u", "DOTNET_TieredPGO"], _folder.Path, "capacity", "option-b");
+
+        Assert.True(SpinWait.SpinUntil(() => process.HasSaid("basis=calculated"), Stuck.After), process.LastSaid);
+
+        Assert.True(process.HasVariable("DOTNET_TieredPGO=1"));
+    }
+
+    [Theory]
+    [InlineData("plan small.yaml", true)]
+    [InlineData("capacity small.yaml --live", false)]
+    [InlineData("run small.yaml", false)]
+    public void Short_commands_and_those_that_start_real_nodes_keep_their_runtime(string line, bool startsAgain) =>
+        Assert.Equal(startsAgain, StudyRuntime.IsStudy(line.Split(' ')));
 
     [Theory]
     [InlineData("--seeds 0: a whole number from 1 to 100 was expected", "--seeds", "0")]

@@ -103,6 +103,9 @@ internal sealed partial class CommandProcess : IDisposable
     /// <summary>Whether the process has mapped a file with this name. Only on Linux.</summary>
     public bool HasLoaded(string file) => File.ReadLines($"/proc/{_process.Id}/maps").Any(l => l.EndsWith(file, StringComparison.Ordinal));
 
+    /// <summary>Whether the process was started with a variable, given as <c>name=value</c>. Only on Linux.</summary>
+    public bool HasVariable(string variable) => File.ReadAllText($"/proc/{_process.Id}/environ").Split('\0').Contains(variable);
+
     /// <summary>Sends a signal by its short name.</summary>
     public Task SignalAsync(string name) => SendAsync("kill", $"-{name}", _process.Id.ToString());
 
