@@ -4,7 +4,7 @@ namespace Aurigraph.Capacity.Tests.Curves;
 
 public sealed class ServerCostsTests
 {
-    private static readonly ServerCosts LogCabin = ServerCosts.Through((1, 29_464), (3, 19_633));
+    private static readonly ServerCosts LogCabin = ServerCosts.LeastSquares([(1, 29_464), (3, 19_633)]);
 
     [Fact]
     public void A_fit_passes_through_its_points()
@@ -17,17 +17,10 @@ public sealed class ServerCostsTests
     public void A_fit_recovers_the_costs_behind_the_points()
     {
         var made = new ServerCosts(40e-6, 7e-6);
-        var found = ServerCosts.Through((2, made.Rate(2)), (7, made.Rate(7)));
+        var found = ServerCosts.LeastSquares([(2, made.Rate(2)), (7, made.Rate(7))]);
         Assert.Equal(40e-6, found.Own, 12);
         Assert.Equal(7e-6, found.PerFollower, 12);
     }
-
-    [Theory]
-    [InlineData(3, 100, 3, 90)]
-    [InlineData(0, 100, 3, 90)]
-    [InlineData(1, 0, 3, 90)]
-    public void Points_that_do_not_determine_the_costs_are_rejected(int small, double fast, int large, double slow) =>
-        Assert.Throws<ArgumentException>(() => ServerCosts.Through((small, fast), (large, slow)));
 
     [Theory]
     [InlineData(2, 23_564)]

@@ -60,16 +60,4 @@ public sealed record ClaimVerdict
 
     /// <summary>The reason in one sentence, with numbers.</summary>
     public required string Why { get; init; }
-
-    /// <summary>The verdict as in reports: "met", "not met", "not reached", "not reachable", "contradicts itself" or "not
-    /// judged".</summary>
-    public string VerdictText => Verdict switch
-    {
-        ClaimOutcome.Met => "met",
-        ClaimOutcome.NotMet => "not met",
-        ClaimOutcome.NotReached => "not reached",
-        ClaimOutcome.NotReachable => "not reachable",
-        ClaimOutcome.ContradictsItself => "contradicts itself",
-        _ => "not judged",
-    };
 }

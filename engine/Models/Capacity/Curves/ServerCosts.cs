@@ -8,19 +8,6 @@ namespace Aurigraph.Capacity.Curves;
 /// <param name="PerFollower">t1 in seconds.</param>
 public sealed record ServerCosts(double Own, double PerFollower)
 {
-    /// <summary>Fits the law exactly to two measurements.</summary>
-    /// <param name="small">Number of servers, and writes per second.</param>
-    /// <param name="large">The same for a larger group.</param>
-    /// <exception cref="ArgumentException">The sizes do not rise from at least 1, or a rate is not positive.</exception>
-    public static ServerCosts Through((int Servers, double Rate) small, (int Servers, double Rate) large)
-    {
-        if (small.Servers < 1 || large.Servers <= small.Servers || !(small.Rate > 0) || !(large.Rate > 0))
-            throw new ArgumentException(
-                $"Expected two measurements with rising sizes of at least 1 and positive rates, not {small} and {large}.");
-        double perFollower = ((1 / large.Rate) - (1 / small.Rate)) / (large.Servers - small.Servers);
-        return new ServerCosts((1 / small.Rate) - (perFollower * (small.Servers - 1)), perFollower);
-    }
-
     /// <summary>Fits the law to several measurements, by least squares of the time per write t0 + t1 (n - 1).</summary>
     /// <param name="measured">Servers and writes per second. At least two different sizes; rates positive.</param>
     public static ServerCosts LeastSquares(IReadOnlyList<(double Servers, double Rate)> measured)

@@ -42,7 +42,6 @@ public sealed record LoadProbe(IProbeRunner Runner, IReadOnlyList<Threshold> Ser
             KeptUpTps = verdict.KeptUpTps / stretch,
             HoldsForSeconds = verdict.HoldsForSeconds,
             TraceHash = result.TraceHash,
-            VirtualSeconds = result.Wall.VirtualSeconds ?? 0,
         };
         // A horizon counts from the scenario's own state.
         Workload young = run.Experiment.Workload with { Accounts = scenario.Workload.Accounts };

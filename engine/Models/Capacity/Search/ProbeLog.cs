@@ -10,26 +10,6 @@ public sealed class ProbeLog
     private readonly Lock _lock = new();
     private readonly List<(ExperimentDefinition Scenario, Probe Probe)> _probes = [];
 
-    /// <summary>Number of probes.</summary>
-    public int Count
-    {
-        get
-        {
-            lock (_lock)
-                return _probes.Count;
-        }
-    }
-
-    /// <summary>Total virtual time of all probes, seconds.</summary>
-    public double VirtualSeconds
-    {
-        get
-        {
-            lock (_lock)
-                return _probes.Sum(p => p.Probe.VirtualSeconds);
-        }
-    }
-
     /// <summary>A hash over the traces of all probes, 16 hex digits; independent of their order.</summary>
     public string TraceHash
     {

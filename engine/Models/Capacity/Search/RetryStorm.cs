@@ -71,23 +71,12 @@ public sealed class RetryStorm(IProbeRunner runner, ExperimentDefinition scenari
         Duration quiet = (scenario.Consensus.ElectionTimeoutMax * 3L) + Duration.FromSeconds(1);
         Duration begin = quiet + (timeout * 2L);
         var window = Duration.Max(timeout, Duration.FromSeconds(Math.Max(1, Sample / rate)));
-        Duration warmup = begin + length + within;
-        var offered = new Rate(rate);
-        ExperimentDefinition experiment = scenario with
+        var load = new SteadyLoad(rate, begin + length + within - quiet, window) { Quiet = quiet };
+        ExperimentDefinition experiment = load.On(scenario) with
         {
-            Warmup = warmup,
-            Duration = window,
-            Drain = Duration.Zero,
             Faults = length == Duration.Zero ? [] : [.. FaultsOf(trigger, begin, length)],
             Thresholds = [],
-            Workload = scenario.Workload with
-            {
-                Stages =
-                [
-                    new LoadStage(Duration.Zero, quiet, new Rate(0), new Rate(0)),
-                    new LoadStage(quiet, warmup + window, offered, offered),
-                ],
-            },
+            Simulation = scenario.Simulation,
         };
         RunResult result = await runner.RunAsync(experiment, cancellation).ConfigureAwait(false);
         return result.Throughput.GoodputTps >= GoodShare * rate;

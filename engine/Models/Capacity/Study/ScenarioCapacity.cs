@@ -226,9 +226,6 @@ public sealed record Probe(
 
     /// <summary>Trace of the evaluated run, 16 hex digits.</summary>
     public string TraceHash { get; init; } = "";
-
-    /// <summary>Virtual time of the evaluated run.</summary>
-    public double VirtualSeconds { get; init; }
 }
 
 /// <summary>A curve of one figure against another.</summary>

@@ -27,14 +27,14 @@ public sealed class LoadConditionTests
     }
 
     [Theory]
-    [InlineData(ClaimKind.Memory, "memory.peak.validator", 390e6, "option-b", "not reached")]
-    [InlineData(ClaimKind.Memory, "memory.node.validator", 77e6, "option-b", "not reached")]
-    [InlineData(ClaimKind.Kpi, "cpu.mean", 0.7, "option-b", "not reached")]
-    [InlineData(ClaimKind.Kpi, "cpu.mean", 0.7, Claim.AnyScenario, "met")]
-    [InlineData(ClaimKind.Count, "nodes", 51, "option-b", "met")]
+    [InlineData(ClaimKind.Memory, "memory.peak.validator", 390e6, "option-b", ClaimOutcome.NotReached)]
+    [InlineData(ClaimKind.Memory, "memory.node.validator", 77e6, "option-b", ClaimOutcome.NotReached)]
+    [InlineData(ClaimKind.Kpi, "cpu.mean", 0.7, "option-b", ClaimOutcome.NotReached)]
+    [InlineData(ClaimKind.Kpi, "cpu.mean", 0.7, Claim.AnyScenario, ClaimOutcome.Met)]
+    [InlineData(ClaimKind.Count, "nodes", 51, "option-b", ClaimOutcome.Met)]
     public void A_claim_without_a_rate_applies_at_the_throughput_claimed_for_its_scenario(
-        ClaimKind kind, string metric, double claimed, string about, string expected) =>
-        Assert.Equal(expected, Judge(ClaimOf.Kind(kind, metric, claimed, about), Study.Projected("option-b", 6e3)).VerdictText);
+        ClaimKind kind, string metric, double claimed, string about, ClaimOutcome expected) =>
+        Assert.Equal(expected, Judge(ClaimOf.Kind(kind, metric, claimed, about), Study.Projected("option-b", 6e3)).Verdict);
 
     private static Claim Finality(double claimedMs) =>
         ClaimOf.Kind(ClaimKind.Finality, "finality.p95", claimedMs) with { Rate = new Rate(1e6) };
