@@ -118,6 +118,18 @@ public sealed class OrderTests
     }
 
     [Fact]
+    public void A_host_without_nodes_limits_nothing_even_if_its_services_take_all_its_cores()
+    {
+        ExperimentDefinition order = ScenarioReader.ReadClosed("million-aws", []).Experiment!;
+        Host[] hosts = [.. order.Deployment.Hosts.Select(host => host.Id == "gateway-2" ? host with { Cores = 2 } : host)];
+
+        IReadOnlyList<Ceiling> ceilings = CeilingLadder.Of(order with { Deployment = order.Deployment with { Hosts = hosts } });
+
+        Assert.Equal(0, order.Deployment.UsableCores(hosts.Single(host => host.Id == "gateway-2")));
+        Assert.InRange(ceilings[0].Tps, 1e6, 2e6);
+    }
+
+    [Fact]
     public void A_bought_disk_keeps_no_figure_of_the_old_one_and_its_guesses_are_drawn()
     {
         var disk = DiskSpeed.Of(Rated.Exact(125e6), Rated.Exact(3_000), null, Rated.Exact(1e-3));

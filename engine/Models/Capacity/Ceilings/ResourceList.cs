@@ -146,7 +146,8 @@ internal sealed partial class ResourceList
             Law = "cores of a host",
             BoundsCommits = !follows || _experiment.Workload.SubmitTo == NodeRole.Validator,
             Keys = ["deployment.hosts[].cores", "crypto.verify", "batching.maxDelay", "machine.coreSpeed"],
-            Use = d => _layout.CoresOnHost(d, host) / cores,
+            // Services may take all cores of a host that runs no nodes.
+            Use = d => _layout.CoresOnHost(d, host) is > 0 and double busy ? busy / cores : 0,
             Where = _ => _experiment.Deployment.Hosts[host].Id,
             Formula = d => $"{Figures.Cores(cores)} / {Split(d, here, true)}"
                 + (_layout.HostOf(host)!.Id == _experiment.Workload.ClientHost && d.DriverCores > 0
