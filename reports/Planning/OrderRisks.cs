@@ -117,8 +117,8 @@ internal static class OrderRisks
         bool hasConfirmedMargin = rules is { UtilisationMax: <= ConfirmedUtilisation, Survive: not null };
         if (isOwnNode && design.Target.Tps > UsualMarginTpsMax && !hasConfirmedMargin)
         {
-            yield return "The margin may be too small: at 500,000 TPS, real validators needed up to 2.2 times the projected CPU "
-                + "time in slow motion. They kept up in a design that was planned with --max-utilisation 50% and --survive node.";
+            yield return "The margin may be too small: at 500,000 TPS, real validators in slow motion filled their cores and fell "
+                + "behind. They kept up in a design that was planned with --max-utilisation 50% and --survive node.";
         }
     }
 
