@@ -46,7 +46,11 @@ internal sealed record FirstScreen(string Cause, string Remedy, string Condition
         if (!scenario.Capacity.NeedsBetterSettings || view.Study.Partial)
             return "";
         if (scenario.Capacity.IsLimitedByCalls)
-            return "Make those calls shorter or rarer, or use faster cores. Other settings were not searched; try them with --what-if.";
+        {
+            return (scenario.Need < scenario.Capacity.UndecidedUpTo ? "A long `run` at the planned load may decide it. " : "")
+                + "To gain room, make those calls shorter or rarer, or use faster cores. Other settings were not searched; try them with "
+                + "--what-if.";
+        }
         string? limiting = scenario.Capacity.Limit?.Resources.ElementAtOrDefault(0)?.Resource;
         bool isSigned = scenario.Capacity.Experiment.Crypto.Scheme != SignatureScheme.None;
         string[] keys = [.. scenario.Capacity.Ceilings.Where(c => c.Resource == limiting).SelectMany(c => c.Keys)

@@ -42,7 +42,7 @@ internal static class Headline
         string planned = $"the planned {NumberFormat.Count(need)} TPS";
         string first = chosen.Decision.Verdict == GoVerdict.Go ? $"Roll out {chosen.Label}: it sustains {planned}."
             : $"{chosen.Label} sustains {planned}. Before you roll it out, meet the conditions below.";
-        string limit = chosen.Capacity.Knee is null ? "" : $" Its limit is about {LoadWords.About(standing.Tps)} TPS.{WithAge(standing)}";
+        string limit = chosen.Capacity.Knee is null ? "" : $" Its limit is {standing.Load}.{WithAge(standing)}";
         Standing[] failing = [.. all.Where(s => s.Misses && s != standing)];
         return first + limit + (failing.Length == 0 ? "" : $" Do not roll out {Names(failing)}.");
     }
@@ -78,10 +78,12 @@ internal static class Headline
         if (subject.Tps <= 0)
             return $"{name} sustains no load at all.";
         string planned = subject.Need <= 0 ? ""
+            : subject.Misses && subject.Need < subject.UndecidedUpTo
+                ? $", so the planned {NumberFormat.Count(subject.Need)} are neither confirmed nor ruled out"
             : $"{(subject.Misses ? " of" : ", enough for")} the planned {NumberFormat.Count(subject.Need)}";
         Standing? baseline = IsBaseline(subject) ? null : all.FirstOrDefault(s => IsBaseline(s) && s.Tps > 0);
         string compared = baseline is null ? "" : $", {Compared(subject.Tps / baseline.Tps)} the baseline";
-        return $"{name} sustains about {LoadWords.About(subject.Tps)} TPS{aside}{planned}{compared}.{WithAge(subject)}";
+        return $"{name} sustains {subject.Load}{aside}{planned}{compared}.{WithAge(subject)}";
     }
 
     /// <summary>A sentence with a space before it; empty if the highest load does not fall with the age of the ledger.</summary>

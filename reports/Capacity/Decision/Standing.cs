@@ -1,6 +1,7 @@
 using Aurigraph.Capacity.Study;
 using Aurigraph.Reports.Capacity.Judgement;
 using Aurigraph.Reports.Capacity.Wording;
+using Aurigraph.Units;
 
 namespace Aurigraph.Reports.Capacity.Decision;
 
@@ -17,6 +18,13 @@ internal sealed record Standing(string Name, double Need, double Tps)
     /// <summary>What it sustains at its horizon; null if that is as much.</summary>
     public AgedLimit? Aged { get; init; }
 
+    /// <summary>The lowest load that failed, if rare calls leave the loads below it undecided; otherwise null.</summary>
+    public double? UndecidedUpTo { get; init; }
+
+    /// <summary>Its highest load in words, such as "about 7,200 TPS".</summary>
+    public string Load => UndecidedUpTo is { } high ? $"between {NumberFormat.Count(Tps)} and {NumberFormat.Count(high)} TPS"
+        : $"about {LoadWords.About(Tps)} TPS";
+
     public string Label => ScenarioLabel.Long(Name);
 
     public bool Misses => Tps <= 0 || Tps < Need;
@@ -27,6 +35,7 @@ internal sealed record Standing(string Name, double Need, double Tps)
         .. study.Scenarios.Select(s => new Standing(s.Name, s.Experiment.Workload.PeakRate, StudyView.Sustained(s))
         {
             Aged = AgedLimit.Of(s),
+            UndecidedUpTo = s.UndecidedUpTo,
         }),
         .. study.Unfinished.Where(s => s.Knee is not null).Select(s =>
             new Standing(s.Experiment.Name, s.Experiment.Workload.PeakRate, s.Knee!.Tps)

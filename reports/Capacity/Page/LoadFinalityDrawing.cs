@@ -21,7 +21,8 @@ internal static class LoadFinalityDrawing
     public static SvgCanvas Small(StudyView view) => Draw(view, LoadCurve.OfAdvice(view), "figures", (368, 124, 4, 5));
 
     private static Chart Of(StudyView view, IReadOnlyList<LoadCurve> curves, string finding, string subject) =>
-        new(finding, $"{subject}; a marker is the highest sustained load, and the loads beyond it fail",
+        new(finding, $"{subject}; a marker is the highest sustained load, and the loads beyond it "
+            + (view.WithKnee.Any(s => s.Capacity.UndecidedUpTo is not null) ? "are undecided or fail" : "fail"),
             narrow => narrow ? Draw(view, curves, "narrow", (368, 208, 4, 5)) : Draw(view, curves, "wide", (648, 196, 6, 3)));
 
     private static SvgCanvas Draw(

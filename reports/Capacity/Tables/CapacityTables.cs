@@ -142,7 +142,7 @@ internal static class CapacityTables
         [new("Input", ColumnKind.Code), new("As stated", ColumnKind.Number), new("Range"), new("Alone", ColumnKind.Number),
          new("Total", ColumnKind.Strong), new("Interval if known", ColumnKind.Number), new("Source")],
         [.. drawn.Inputs.Where(i => i.Total >= Explains).Take(RowsMax).Select(i => new[] { i.Input.Path, i.Input.Nominal,
-            i.Input.Span, NumberFormat.Percent(Math.Clamp(i.First, 0, Math.Max(0, i.Total))), NumberFormat.Percent(i.Total),
+            i.Input.Span, NumberFormat.Percent(Math.Clamp(i.First, 0, Math.Min(1, i.Total))), NumberFormat.Percent(Math.Min(1, i.Total)),
             $"{NumberFormat.Short(i.WidthIfKnown)} wide, {NumberFormat.Change(-i.Narrowing)}", i.Input.Source })])
     {
         Note = drawn.Inputs.Count(i => i.Total < Explains) switch

@@ -35,6 +35,7 @@ internal static class CapacityFindings
         double worst = ratios.Max();
         return worst >= 1.5
             ? $"Over the last 30 % of load, finality rises up to {FormattableString.Invariant($"{worst:0.#}")} times"
+            : view.WithKnee.Any(s => s.Capacity.UndecidedUpTo is not null) ? "Finality against load"
             : "Finality stays flat up to the knee; another condition fails first";
     }
 

@@ -64,8 +64,8 @@ internal static class CaseWords
             return "";
         RoleMemory fullest = usual.MemoryByRole(design.Experiment.Deployment).MaxBy(memory => (double)memory.Peak / memory.Limit)!;
         string limited = limit.Kind == LimitKind.Unproven ? "no single limit" : $"limited by {CapacityWords.Limit(limit)}";
-        return $" (p95 {NumberFormat.Milliseconds(usual.Result.Finality.P95)}, "
-            + $"memory {NumberFormat.BytesOf(fullest.Peak, fullest.Limit)}, {limited})";
+        return $" ({limited}; at 70 % of that load, p95 {NumberFormat.Milliseconds(usual.Result.Finality.P95)} and "
+            + $"memory {NumberFormat.BytesOf(fullest.Peak, fullest.Limit)})";
     }
 
     private static string Load(StudyCase row, double? tps, string unit) => tps switch

@@ -42,6 +42,7 @@ internal static class MethodNotes
     /// <summary>A sentence for each scenario whose knee could not be measured, with the reason.</summary>
     public static IEnumerable<string> Fallbacks(StudyView view) => view.Scenarios.Where(s => s.Capacity.FallbackReason is not null)
         .Select(s => s.Capacity.Knee is null ? $"{s.Label} has no knee, because {s.Capacity.FallbackReason}."
+            : s.Capacity.UndecidedUpTo is not null ? $"The knee of {s.Label} is only known as a range, because {s.Capacity.FallbackReason}."
             : $"The knee of {s.Label} was bisected, because {s.Capacity.FallbackReason}.");
 
     private static string Search(CapacityStudy study)
@@ -50,7 +51,9 @@ internal static class MethodNotes
             return "No seed was recorded";
         if (study.Scenarios.All(scenario => scenario.Knee is null))
             return $"No knee was found with seed {study.Seeds[0]}";
-        string first = study.IsThorough ? $"The knee was found by bisection. It is accurate to 0.75 % with seed {study.Seeds[0]}"
+        string first = study.Scenarios.Any(scenario => scenario.UndecidedUpTo is not null)
+            ? $"The knee is the highest load that passed with seed {study.Seeds[0]}"
+            : study.IsThorough ? $"The knee was found by bisection. It is accurate to 0.75 % with seed {study.Seeds[0]}"
             : "The knee was measured under a mild overload and confirmed just below it. If that result was unclear, bisection was used. "
                 + $"It is accurate to 3 % with seed {study.Seeds[0]}";
         string others = NumberFormat.WordInside(study.Seeds.Count - 1);

@@ -17,9 +17,9 @@ public sealed class SensitivityIndicesTests
     public void Indices_of_known_functions_converge_to_the_right_values(ulong seed)
     {
         double all = Weights.Sum(w => w * w);
-        var sum = SensitivityIndices.Of(p => p.Select((u, i) => Weights[i] * u).Sum(), Weights.Length, RowsOfStudy, seed);
+        SensitivityIndices sum = IndicesOf(p => p.Select((u, i) => Weights[i] * u).Sum(), Weights.Length, RowsOfStudy, seed);
 
-        IsIshigami(SensitivityIndices.Of(Ishigami, 3, 2048, seed));
+        IsIshigami(IndicesOf(Ishigami, 3, 2048, seed));
         AreNear([.. Weights.Select(w => w * w / all)], sum.Total);
         AreNear([.. Weights.Select(w => w * w / all)], sum.First);
     }
@@ -27,7 +27,7 @@ public sealed class SensitivityIndicesTests
     [Fact]
     public void Choices_that_only_matter_together_have_no_first_order_index_and_one_that_matters_alone_has_it_all()
     {
-        var indices = SensitivityIndices.Of(p => (Sign(p[0]) * Sign(p[1])) + (Math.Floor(3 * p[2]) * Math.Sqrt(1.5)), 3, 1024, 7);
+        SensitivityIndices indices = IndicesOf(p => (Sign(p[0]) * Sign(p[1])) + (Math.Floor(3 * p[2]) * Math.Sqrt(1.5)), 3, 1024, 7);
 
         AreNear([0, 0, 0.5], indices.First);
         AreNear([0.5, 0.5, 0.5], indices.Total);
@@ -56,7 +56,7 @@ public sealed class SensitivityIndicesTests
     [InlineData(1)]
     [InlineData(42)]
     [InlineData(99)]
-    public void The_Ishigami_function_has_its_known_indices(ulong seed) => IsIshigami(SensitivityIndices.Of(Ishigami, 3, Rows, seed));
+    public void The_Ishigami_function_has_its_known_indices(ulong seed) => IsIshigami(IndicesOf(Ishigami, 3, Rows, seed));
 
     // Ishigami and Homma (1990): sin x1 + a sin^2 x2 + b x3^4 sin x1 over [-pi, pi]^3.
     private static double Ishigami(double[] point)
@@ -80,7 +80,7 @@ public sealed class SensitivityIndicesTests
     public void In_a_sum_first_and_total_index_are_the_share_of_the_input_variance(ulong seed)
     {
         double all = Weights.Sum(w => w * w);
-        var indices = SensitivityIndices.Of(p => p.Select((u, i) => Weights[i] * u).Sum(), Weights.Length, Rows, seed);
+        SensitivityIndices indices = IndicesOf(p => p.Select((u, i) => Weights[i] * u).Sum(), Weights.Length, Rows, seed);
         AreNear([.. Weights.Select(w => w * w / all)], indices.First);
         AreNear([.. Weights.Select(w => w * w / all)], indices.Total);
     }
@@ -88,9 +88,12 @@ public sealed class SensitivityIndicesTests
     [Fact]
     public void Points_without_a_value_are_ignored()
     {
-        var indices = SensitivityIndices.Of(p => p[1] > 0.9 ? double.NaN : p[0], 2, Rows, 5);
+        SensitivityIndices indices = IndicesOf(p => p[1] > 0.9 ? double.NaN : p[0], 2, Rows, 5);
         AreNear([1, 0], indices.Total);
     }
+
+    private static SensitivityIndices IndicesOf(Func<double[], double> function, int inputs, int rows, ulong seed) =>
+        new IndexRows((point, _) => function(point), inputs, seed).Of(rows);
 
     private static void AreNear(double[] expected, IReadOnlyList<double> found) =>
         Assert.All(expected.Zip(found), pair => Assert.InRange(pair.Second, pair.First - Tolerance, pair.First + Tolerance));

@@ -11,6 +11,9 @@ public sealed class KneeSearchTests
 {
     private static readonly ExperimentDefinition Scenario = SampleRun.Network(0);
 
+    private static readonly ExperimentDefinition WithRareCalls = SampleRun.Network(0, "thresholds=[finality.p99 < 500ms]",
+        "workload.mix=[{name: pay, share: 99.98%}, {name: rare, share: 0.02%, cpu: 400ms}]");
+
     [Fact]
     [Trait("Category", "property")]
     public Task The_search_finds_any_knee_from_any_starting_point() =>
@@ -121,24 +124,36 @@ public sealed class KneeSearchTests
     [InlineData(9_000, 1)]
     public async Task With_rare_calls_the_knee_is_a_range_around_the_load_that_reaches_the_limit(double guess, double power)
     {
-        // 1 % of the transactions are late at 1,000 TPS. That share grows with the square of the load if it takes two calls to delay them.
-        RunResult Late(RunResult result) => result with
-        {
-            Thresholds = [new ThresholdOutcome("finality.p99 < 500ms", 400, true, false)],
-            FinalityCurve = [new(0, 10), new(Math.Max(1, 100 - Math.Pow(result.Throughput.OfferedTps / 1_000, power)), 500), new(100, 900)],
-        };
-        ExperimentDefinition design = SampleRun.Network(0, "thresholds=[finality.p99 < 500ms]",
-            "workload.mix=[{name: pay, share: 99.98%}, {name: rare, share: 0.02%, cpu: 400ms}]");
-        var probe = new LoadProbe(new ScriptedRunner(_ => 1e6, Late), design.Thresholds);
         var log = new ProbeLog();
 
-        FoundKnee found = await new KneeSearch(probe, log, KneeSearch.UsualResolution).FindAsync(design, 1, guess, CancellationToken.None);
+        // 1 % of the transactions are late at 1,000 TPS. That share grows with the square of the load if it takes two calls to delay them.
+        FoundKnee found = await FindWithRareCallsAsync(tps => Math.Pow(tps / 1_000, power), guess, log);
 
         (double low, double high) = (found.Bracket.Sustained!.Value, found.Bracket.Refused!.Value);
         Assert.InRange(1_000, low * 1.1, high);
         Assert.InRange(high, low, 2 * low);
         Assert.Contains("calls of the kind `rare` are too rare", found.Undecided!.Reason, StringComparison.Ordinal);
-        Assert.InRange(log.Of(design, 1).Count(tried => tried.Outcome == SteadyOutcome.Undecided), 1, 3);
+        Assert.InRange(log.Of(WithRareCalls, 1).Count(tried => tried.Outcome == SteadyOutcome.Undecided), 1, 3);
+    }
+
+    [Fact]
+    public async Task A_wide_stretch_of_undecided_loads_does_not_hide_the_failure_above_it()
+    {
+        FoundKnee found = await FindWithRareCallsAsync(tps => tps < 1_000 ? 0.1 : tps < 4_000 ? 0.95 : 10, guess: 900, new ProbeLog());
+
+        Assert.InRange(found.Bracket.Sustained!.Value, 900, 1_000);
+        Assert.InRange(found.Bracket.Refused!.Value, 4_000, 8_000);
+    }
+
+    private static Task<FoundKnee> FindWithRareCallsAsync(Func<double, double> percentLateAt, double guess, ProbeLog log)
+    {
+        RunResult Late(RunResult result) => result with
+        {
+            Thresholds = [new ThresholdOutcome("finality.p99 < 500ms", 400, true, false)],
+            FinalityCurve = [new(0, 10), new(Math.Max(1, 100 - percentLateAt(result.Throughput.OfferedTps)), 500), new(100, 900)],
+        };
+        var probe = new LoadProbe(new ScriptedRunner(_ => 1e6, Late), WithRareCalls.Thresholds);
+        return new KneeSearch(probe, log, KneeSearch.UsualResolution).FindAsync(WithRareCalls, 1, guess, CancellationToken.None);
     }
 
     private static Task<FoundKnee> FindAsync(ScriptedRunner runner, double guess, double resolution = KneeSearch.UsualResolution,

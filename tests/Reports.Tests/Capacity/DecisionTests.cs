@@ -25,6 +25,16 @@ public sealed class DecisionTests
         + "Option B, one host sustains about 60,000 TPS of the planned 1,000,000. Set up differently, its hardware can run 280,000 TPS.",
         CapacityReport.Of(Tuned).Verdict);
 
+    [Theory]
+    [InlineData(1_140_000, "between 600,000 and 1,140,000 TPS, so the planned 1,000,000 are neither confirmed nor ruled out.")]
+    [InlineData(900_000, "between 600,000 and 900,000 TPS of the planned 1,000,000.")]
+    public void The_headline_gives_a_knee_among_undecided_loads_as_a_range(double high, string words)
+    {
+        ScenarioCapacity ranged = Searched.Subject! with { Knee = new(6e5, 6e5, 6e5, 6e5, 6e5), UndecidedUpTo = high };
+
+        Assert.EndsWith($"sustains {words}", Headline.FromLoads(Searched with { Scenarios = [ranged] }), StringComparison.Ordinal);
+    }
+
     [Fact]
     public void The_caveat_says_what_the_node_leaves_out() => Assert.Contains(
         "no Merkle tree of the state, no public key for each account, and no fast ML-DSA", FirstScreen.Of(View(Tuned)).Caveat,

@@ -32,7 +32,7 @@ internal sealed class IndexRows(Func<double[], double, double> function, int inp
             total[i] = moves.Average(m => m.Change * m.Change) / 2 / variance;
             first[i] = Math.Max(0, total[i] - (MainEffect.Unexplained(moves) / 2 / variance));
         }
-        return new SensitivityIndices(first, total, rows);
+        return new SensitivityIndices(first, total);
     }
 
     /// <summary>Leaves inputs out of further rows if their total effect over some rows is below a limit. Their indices then rest on the

@@ -4,17 +4,7 @@ namespace Aurigraph.Capacity.Draws;
 /// its interactions with other inputs. A total effect of 0 means that fixing the input changes nothing.</summary>
 /// <param name="First">First-order indices, in the order of inputs.</param>
 /// <param name="Total">Total-effect indices, in the order of inputs.</param>
-/// <param name="Rows">Number of rows used. Each row takes two evaluations plus one per input.</param>
 /// <remarks>Total effect by Jansen (1999), as in Saltelli et al. (2010), table 2 (f), over points of a Sobol sequence. The first-order
 /// index is the part of it that <see cref="MainEffect"/> explains, which needs 24 rows. Rows with an evaluation that is not a number are
 /// ignored.</remarks>
-public sealed record SensitivityIndices(IReadOnlyList<double> First, IReadOnlyList<double> Total, int Rows)
-{
-    /// <summary>Estimates the indices of a function on the unit cube.</summary>
-    /// <param name="function">The function; NaN where it has no value.</param>
-    /// <param name="inputs">Number of inputs.</param>
-    /// <param name="rows">Number of rows, preferably a power of two.</param>
-    /// <param name="seed">Scrambles the points.</param>
-    public static SensitivityIndices Of(Func<double[], double> function, int inputs, int rows, ulong seed) =>
-        new IndexRows((point, _) => function(point), inputs, seed).Of(rows);
-}
+public sealed record SensitivityIndices(IReadOnlyList<double> First, IReadOnlyList<double> Total);

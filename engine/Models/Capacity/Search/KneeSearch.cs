@@ -7,14 +7,13 @@ namespace Aurigraph.Capacity.Search;
 
 /// <summary>Finds the knee of a design: the highest load that it sustains. Every simulated capacity of a study comes from this search.
 /// <para>A <see cref="LoadProbe"/> simulates one load until <see cref="SteadyState"/> can say whether it is sustained. The search keeps
-/// the highest load that has passed and the lowest that has failed. It ends when they are close, and the knee is the load that
-/// passed.</para>
-/// <para>An overloaded network usually keeps up with about as much as it can sustain, and an overload shows within seconds. So the search
-/// begins a little above its guess. If that load fails, it tries one just below the throughput that it saw, which makes two probes in the
-/// usual case. That throughput is kept as <see cref="KneeBracket.Measured"/>, but only to compare variants of the design. A heavy overload
-/// is first repeated as a mild one, because throughput may have collapsed under it.</para>
+/// the highest load that has passed and the lowest that has failed. The knee is the load that passed.</para>
+/// <para>The throughput of an overloaded network is usually about what it can sustain, and an overload shows within seconds. So the search
+/// begins a little above its guess. If that load fails, it tries one just below the throughput that it saw, and ends if that one passes.
+/// A heavy overload is first repeated as a mild one, because throughput may have collapsed under it. The throughput itself is returned as
+/// <see cref="KneeBracket.Measured"/>, because it shows small differences between two designs better than their knees do.</para>
 /// <para>If a failure shows no throughput, or the throughput has proved misleading, the search steps away until one load has passed and
-/// one has failed. It then bisects between them on a logarithmic scale.</para>
+/// one has failed. It then bisects between them on a logarithmic scale, until they are close.</para>
 /// <para>Some loads have <see cref="RareCalls"/>: transactions that seldom occur, but delay all others for a long time. A probe near the
 /// knee meets too few of them to decide, and the further a load is from the knee, the sooner it is decided. So the search does not close
 /// in on undecided loads. It looks for a load below them that passes and a load above them that fails, almost a factor of two apart, and
@@ -28,14 +27,14 @@ public sealed class KneeSearch(LoadProbe probe, ProbeLog log, double resolution)
     /// <summary>The resolution of a knee that a study states, unless it is thorough. Seeds differ by about this much.</summary>
     public const double UsualResolution = 1.03;
 
-    /// <summary>The resolution of a knee that lies among undecided loads.</summary>
+    /// <summary>The factor between the two ends of a range around undecided loads.</summary>
     private const double RangeWidth = 1.9;
 
     /// <summary>The part of a range that lies below those loads, on a logarithmic scale. A pass needs more evidence than a
     /// failure.</summary>
     private const double RangeShareBelow = 0.6;
 
-    /// <summary>Each undecided probe is long, so after this many the search gives the wider range that it has.</summary>
+    /// <summary>Each undecided probe is long, so a range with this many undecided loads in it is not narrowed any more.</summary>
     private const int UndecidedMax = 8;
 
     /// <summary>A search that has not ended by then gives the wider bracket that it has.</summary>
@@ -50,7 +49,7 @@ public sealed class KneeSearch(LoadProbe probe, ProbeLog log, double resolution)
     /// <summary>The factor from a throughput to an overload that shows quickly. Up to its square, an overload counts as mild.</summary>
     private readonly double _overload = Math.Clamp(resolution * resolution, 1.06, 1.12);
 
-    /// <summary>Whether a load within the resolution must fail. Otherwise the throughput of a mild overload may stand for one.</summary>
+    /// <summary>Whether a load within the resolution must fail. Otherwise the search may end after a mild overload.</summary>
     public bool IsThorough { get; init; }
 
     /// <summary>The lowest rate to try, transactions per second. If it is not sustained, there is no knee.</summary>
@@ -66,12 +65,13 @@ public sealed class KneeSearch(LoadProbe probe, ProbeLog log, double resolution)
     /// <param name="cancellation">Cancels the search.</param>
     public async Task<FoundKnee> FindAsync(ExperimentDefinition design, ulong seed, double guess, CancellationToken cancellation)
     {
-        (SteadyRun? passing, double? passed, Probe? failed) = (null, null, null);
+        (SteadyRun? passedRun, double? passed, Probe? failed) = (null, null, null);
         List<Probe> undecided = [];
         (double rate, double step, int aimed) = (guess * _overload, _overload, 0);
         for (int probes = 0; probes < ProbesMax; probes++)
         {
             rate = SteadyLoad.Rounded(Math.Clamp(rate, Lowest, Math.Max(Lowest, Highest)));
+            // Both ends of a range can come to lie on undecided loads, and the same probe would give the same answer.
             if (undecided.Exists(tried => tried.Rate == rate))
                 break;
             (Probe answer, SteadyRun run) = await probe.RunAsync(design, rate, seed, cancellation).ConfigureAwait(false);
@@ -79,7 +79,7 @@ public sealed class KneeSearch(LoadProbe probe, ProbeLog log, double resolution)
             if (answer.Outcome == SteadyOutcome.Undecided)
                 undecided = [.. undecided.Append(answer).OrderBy(one => one.Rate)];
             else if (answer.IsSustained)
-                (passed, passing, undecided) = (rate, run, undecided.FindAll(higher => higher.Rate > rate));
+                (passed, passedRun, undecided) = (rate, run, undecided.FindAll(higher => higher.Rate > rate));
             else
                 (failed, undecided) = (answer, undecided.FindAll(lower => lower.Rate < rate));
 
@@ -92,13 +92,13 @@ public sealed class KneeSearch(LoadProbe probe, ProbeLog log, double resolution)
             else if (passed is not null && failed is not null)
                 rate = Math.Sqrt(passed.Value * failed.Rate);
             else
-                (rate, step) = ((passed * step) ?? (failed!.Rate / step), step * step);
+                (rate, step) = (passed is null ? failed!.Rate / step : passed.Value * step, step * step);
         }
         var bracket = new KneeBracket(passed, failed?.Rate) { Measured = undecided.Count == 0 ? Measured(passed, failed) : null };
         string reason = undecided is [var first, ..] ? first.Reason : WhyBisected(passed, failed);
         return new FoundKnee(bracket)
         {
-            Run = passing,
+            Run = passedRun,
             Undecided = undecided.FirstOrDefault(),
             FallbackReason = bracket.Measured is null && !IsThorough ? reason : null,
         };
@@ -118,8 +118,9 @@ public sealed class KneeSearch(LoadProbe probe, ProbeLog log, double resolution)
     private static double EndOfRange(double? passed, List<Probe> undecided, double? failed)
     {
         double low = undecided.Select(one => one.Rate).GeometricMean() / Math.Pow(RangeWidth, RangeShareBelow);
+        // As long as no load has failed, the high end must get beyond all undecided ones.
         if (passed * RoundedOff >= low)
-            return passed!.Value * RangeWidth;
+            return (failed is null && undecided.Count > 1 ? undecided[^1].Rate : passed!.Value) * RangeWidth;
         // A load that completes the range with a known failure saves a probe.
         return failed / RangeWidth is { } completing && completing > low && completing * RoundedOff < undecided[0].Rate ? completing : low;
     }
@@ -151,7 +152,7 @@ public sealed class KneeSearch(LoadProbe probe, ProbeLog log, double resolution)
         return aim > (passed ?? 0) && aim < failed!.Rate ? aim : null;
     }
 
-    /// <summary>What the lowest load that failed was kept up with; null if that is unknown, or a clearly higher load has passed.</summary>
+    /// <summary>The throughput under the lowest load that failed; null if it is unknown, or a clearly higher load has passed.</summary>
     private double? Throughput(double? passed, Probe? failed) =>
         failed is { KeptUpTps: { } keptUp } && !(passed > keptUp * resolution) ? Math.Min(keptUp, failed.Rate) : null;
 

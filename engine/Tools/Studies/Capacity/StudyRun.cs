@@ -129,7 +129,8 @@ public sealed class StudyRun
     }
 
     private static LikelyRange? LikelyRangeOf(LoadedScenario scenario, ScenarioCapacity found) => found.Knee is not { Mid: > 0 } knee
-        ? null : LikelyRange.Of(scenario.Experiment, scenario.Reading.Draws!, knee.Mid).Containing(knee.SeedLow, knee.SeedHigh);
+        ? null : LikelyRange.Of(scenario.Experiment, scenario.Reading.Draws!, knee.Mid)
+            .Containing(knee.SeedLow, found.UndecidedUpTo ?? knee.SeedHigh);
 
     private BetterDesigns DesignsFor(LoadedScenario scenario, CapacitySettings settings) =>
         new(scenario, settings, ProbesFor(ProbePurpose.Settings));

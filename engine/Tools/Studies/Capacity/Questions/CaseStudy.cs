@@ -24,8 +24,8 @@ internal sealed class CaseStudy(LoadedScenario scenario, ScenarioCapacity found,
     /// <summary>A remark that applies only to the best settings; empty if the remark is.</summary>
     public static string AtBest(string remark) => remark.Length == 0 ? "" : $"with the best settings, {remark}";
 
-    /// <summary>The user's questions, then the usual cases. Those are simulated only in a thorough study, and are left out if the
-    /// scenario sustains no load with any settings.</summary>
+    /// <summary>The user's questions, then the usual cases, which only a thorough study simulates. They are left out if the scenario
+    /// sustains no load with any settings. They are not calculated if rare calls are its limit, because no formula covers that.</summary>
     /// <param name="questions">Questions without errors.</param>
     /// <param name="announce">Receives each simulated row as soon as it is known, on any thread.</param>
     /// <param name="cancellation">Cancels the simulations.</param>
@@ -33,7 +33,7 @@ internal sealed class CaseStudy(LoadedScenario scenario, ScenarioCapacity found,
     {
         LoadedScenario? tuned = WithBestSettings();
         IEnumerable<CaseVariant> asked = questions.Select(question => CaseVariant.Of(question.Text, question, scenario, tuned));
-        IEnumerable<CaseVariant> usual = found is { Knee: null, Tuned: null } ? []
+        IEnumerable<CaseVariant> usual = found is { Knee: null, Tuned: null } || (found.IsLimitedByCalls && !settings.IsThorough) ? []
             : CaseVariant.Usual(scenario, tuned, found.Tuned, questions);
         return Task.WhenAll(asked.Concat(usual).Select(RowAsync));
 
