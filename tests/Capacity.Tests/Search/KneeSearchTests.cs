@@ -136,13 +136,17 @@ public sealed class KneeSearchTests
         Assert.InRange(log.Of(WithRareCalls, 1).Count(tried => tried.Outcome == SteadyOutcome.Undecided), 1, 3);
     }
 
-    [Fact]
-    public async Task A_wide_stretch_of_undecided_loads_does_not_hide_the_failure_above_it()
+    [Theory]
+    [InlineData(900, 1_850)]
+    [InlineData(30_000, 1_850)]
+    [InlineData(900, 3_000)]
+    [InlineData(30_000, 3_000)]
+    public async Task A_wide_stretch_of_undecided_loads_gives_a_range_that_is_little_wider(double guess, double end)
     {
-        FoundKnee found = await FindWithRareCallsAsync(tps => tps < 1_000 ? 0.1 : tps < 4_000 ? 0.95 : 10, guess: 900, new ProbeLog());
+        FoundKnee found = await FindWithRareCallsAsync(tps => tps < 1_000 ? 0.1 : tps < end ? 0.95 : 10, guess, new ProbeLog());
 
-        Assert.InRange(found.Bracket.Sustained!.Value, 900, 1_000);
-        Assert.InRange(found.Bracket.Refused!.Value, 4_000, 8_000);
+        Assert.InRange(found.Bracket.Sustained!.Value, 1_000 / 1.3, 1_000);
+        Assert.InRange(found.Bracket.Refused!.Value, end, 1.3 * end);
     }
 
     private static Task<FoundKnee> FindWithRareCallsAsync(Func<double, double> percentLateAt, double guess, ProbeLog log)

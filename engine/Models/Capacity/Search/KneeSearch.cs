@@ -35,7 +35,7 @@ public sealed class KneeSearch(LoadProbe probe, ProbeLog log, double resolution)
     private const double RangeShareBelow = 0.6;
 
     /// <summary>Each undecided probe is long, so a range with this many undecided loads in it is not narrowed any more.</summary>
-    private const int UndecidedMax = 8;
+    private const int UndecidedMax = 12;
 
     /// <summary>A search that has not ended by then gives the wider bracket that it has.</summary>
     private const int ProbesMax = 40;
@@ -71,8 +71,8 @@ public sealed class KneeSearch(LoadProbe probe, ProbeLog log, double resolution)
         for (int probes = 0; probes < ProbesMax; probes++)
         {
             rate = SteadyLoad.Rounded(Math.Clamp(rate, Lowest, Math.Max(Lowest, Highest)));
-            // Both ends of a range can come to lie on undecided loads, and the same probe would give the same answer.
-            if (undecided.Exists(tried => tried.Rate == rate))
+            // Undecided loads may reach the lowest or the highest rate, and the same probe would give the same answer.
+            if (Has(undecided, rate))
                 break;
             (Probe answer, SteadyRun run) = await probe.RunAsync(design, rate, seed, cancellation).ConfigureAwait(false);
             log.Add(design, answer);
@@ -118,12 +118,20 @@ public sealed class KneeSearch(LoadProbe probe, ProbeLog log, double resolution)
     private static double EndOfRange(double? passed, List<Probe> undecided, double? failed)
     {
         double low = undecided.Select(one => one.Rate).GeometricMean() / Math.Pow(RangeWidth, RangeShareBelow);
-        // As long as no load has failed, the high end must get beyond all undecided ones.
-        if (passed * RoundedOff >= low)
-            return (failed is null && undecided.Count > 1 ? undecided[^1].Rate : passed!.Value) * RangeWidth;
-        // A load that completes the range with a known failure saves a probe.
-        return failed / RangeWidth is { } completing && completing > low && completing * RoundedOff < undecided[0].Rate ? completing : low;
+        // If one end is known, a load at the full width from it would complete the range.
+        double? belowFailure = failed / RangeWidth, abovePass = passed * RangeWidth;
+        if (passed is null || passed * RoundedOff < low)
+            return belowFailure > low && belowFailure * RoundedOff < undecided[0].Rate ? belowFailure.Value : low;
+        if (!Has(undecided, abovePass!.Value))
+            return abovePass.Value;
+        // The range must move up: first its high end, then its low end. If that stays undecided too, the high end comes down again.
+        double highest = undecided[^1].Rate, high = highest * Math.Pow(RangeWidth, 1 - RangeShareBelow);
+        if (failed is null || failed > high * RoundedOff)
+            return high;
+        return Has(undecided, belowFailure!.Value) ? Math.Sqrt(highest * failed.Value) : belowFailure.Value;
     }
+
+    private static bool Has(List<Probe> probes, double rate) => probes.Exists(one => one.Rate == SteadyLoad.Rounded(rate));
 
     private bool IsDone(double? passed, List<Probe> undecided, Probe? failed)
     {
