@@ -47,7 +47,7 @@ internal sealed record FirstScreen(string Cause, string Remedy, string Condition
             return "";
         if (scenario.Capacity.IsLimitedByCalls)
         {
-            return (scenario.Need < scenario.Capacity.UndecidedUpTo ? "A long `run` at the planned load may decide it. " : "")
+            return (scenario.Need < scenario.Capacity.UndecidedUpTo ? "A long run at the planned load may show whether it holds. " : "")
                 + "To gain room, make those calls shorter or rarer, or use faster cores. Other settings were not searched; try them with "
                 + "--what-if.";
         }
