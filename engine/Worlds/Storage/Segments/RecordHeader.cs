@@ -65,6 +65,18 @@ internal readonly record struct RecordHeader(
             BinaryPrimitives.ReadInt64LittleEndian(bytes[24..]));
     }
 
+    /// <summary>Counts the bytes at the start in which no header can begin, because its version is not there.</summary>
+    /// <param name="bytes">They begin at a multiple of <see cref="Alignment"/>.</param>
+    /// <returns>A multiple of <see cref="Alignment"/>. Unless it is 0, at least <see cref="Size"/> bytes follow.</returns>
+    public static int SkippableIn(ReadOnlySpan<byte> bytes)
+    {
+        if (bytes.Length <= Size)
+            return 0;
+        int last = bytes.Length - Size;
+        int first = bytes.Slice(5, last).IndexOf(Version);
+        return (first < 0 ? last : first) / Alignment * Alignment;
+    }
+
     private static uint CrcOf(ReadOnlySpan<byte> bytes, long segment, long offset)
     {
         Span<byte> place = stackalloc byte[16];

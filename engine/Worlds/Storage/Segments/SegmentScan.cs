@@ -126,6 +126,8 @@ internal sealed class SegmentScan(string path, long number, FileWindow window)
         byte[] bytes = new byte[RecordHeader.Size];
         for (long at = damaged + RecordHeader.Alignment; at + RecordHeader.Size <= window.FileLength; at += RecordHeader.Alignment)
         {
+            // A young segment is mostly zeros, up to its full size.
+            at += RecordHeader.SkippableIn(window.At(at, int.MaxValue));
             ReadOnlySpan<byte> near = window.At(at, RecordHeader.Size);
             if (near.Length < RecordHeader.Size)
             {
