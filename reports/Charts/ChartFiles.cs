@@ -42,7 +42,9 @@ internal static partial class ChartFiles
     public static byte[] Png(Func<Picture> draw)
     {
         using SKImage image = Image(draw);
-        using SKPixmap pixels = image.PeekPixels();
+        using SKPixmap drawn = image.PeekPixels();
+        // The background is opaque, so dividing each pixel by its opacity would change nothing, and take most of the encoder's time.
+        using SKPixmap pixels = drawn.WithAlphaType(SKAlphaType.Unpremul);
         // By default the encoder tries five filters on each row, which gains nothing on flat colours.
         using SKData data = pixels.Encode(new SKPngEncoderOptions(SKPngEncoderFilterFlags.None, zLibLevel: 3))
             ?? throw new InvalidOperationException("A chart cannot be encoded as PNG.");

@@ -11,11 +11,12 @@ namespace Aurigraph.Reports.Charts;
 internal sealed partial class ShapeStyle
 {
     // The weakest rule comes first: by the number of classes, then of tags, then by position.
-    private static readonly (string[] Selector, string Declarations)[] Rules =
+    private static readonly (Part[] Selector, string Declarations)[] Rules =
     [
         .. Rule().Matches(Ignored().Replace(PageFrame.Resource("page.css") + PageFrame.Resource("capacity.css"), ""))
             .SelectMany(r => r.Groups["selectors"].Value.Split(',').Select(s => (Parts: s.Trim().Split(' '), r.Groups["body"].Value)))
-            .OrderBy(r => r.Parts.Sum(p => p.Count(c => c == '.'))).ThenBy(r => r.Parts.Count(p => !p.StartsWith('.'))),
+            .OrderBy(r => r.Parts.Sum(p => p.Count(c => c == '.'))).ThenBy(r => r.Parts.Count(p => !p.StartsWith('.')))
+            .Select(r => (Array.ConvertAll(r.Parts, Part.Parse), r.Value)),
     ];
 
     private readonly Dictionary<string, string> _values = new(StringComparer.Ordinal);
@@ -53,15 +54,8 @@ internal sealed partial class ShapeStyle
         return color.WithAlpha((byte)(color.Alpha * Number("opacity", 1)));
     }
 
-    private static bool Selects(string[] selector, XElement element) =>
-        Is(element, selector[^1]) && selector.SkipLast(1).All(part => element.Ancestors().Any(a => Is(a, part)));
-
-    private static bool Is(XElement element, string part)
-    {
-        string[] names = part.Split('.');
-        return part == ":root" ? element.Parent is null : (names[0].Length == 0 || names[0] == element.Name.LocalName)
-            && !names.Skip(1).Except(((string?)element.Attribute("class") ?? "").Split(' '), StringComparer.Ordinal).Any();
-    }
+    private static bool Selects(Part[] selector, XElement element) =>
+        selector[^1].Matches(element) && selector.SkipLast(1).All(part => element.Ancestors().Any(part.Matches));
 
     [GeneratedRegex(@"/\*.*?\*/|@media[^{]*\{([^{}]*\{[^{}]*\})*\s*\}", RegexOptions.Singleline | RegexOptions.ExplicitCapture,
         Timeout.Infinite)]
@@ -69,4 +63,24 @@ internal sealed partial class ShapeStyle
 
     [GeneratedRegex(@"(?<selectors>[^{}]+)\{(?<body>[^{}]*)\}", RegexOptions.ExplicitCapture, Timeout.Infinite)]
     private static partial Regex Rule();
+
+    /// <summary>What a selector demands of one element. An empty tag stands for any.</summary>
+    private sealed record Part(string Tag, string[] Classes)
+    {
+        public static Part Parse(string text)
+        {
+            string[] names = text.Split('.');
+            return new Part(names[0], names[1..]);
+        }
+
+        public bool Matches(XElement element)
+        {
+            bool hasTag = Tag == ":root" ? element.Parent is null : Tag.Length == 0 || Tag == element.Name.LocalName;
+            return hasTag && HasClasses((string?)element.Attribute("class") ?? "");
+        }
+
+        // A picture has thousands of shapes, and few rules pass the first test.
+        private bool HasClasses(string written) => Classes.Length == 0
+            || (written.Contains(Classes[0], StringComparison.Ordinal) && Classes.All(written.Split(' ').Contains));
+    }
 }

@@ -284,14 +284,11 @@ public sealed partial class CapacityReportTests : IDisposable
         foreach ((string file, Chart chart) in CapacityCharts.Of(view))
         {
             using var picture = SKBitmap.Decode(ChartFiles.Png(() => ChartPainter.Of(chart)));
-            int dark = 0;
             // A narrow drawing is enlarged more, so its title reaches further down.
             int titleEnd = Math.Max(60, 22 * picture.Width / chart.Draw(false).Width);
-            for (int y = 0; y < titleEnd; y++)
-            {
-                for (int x = 0; x < picture.Width; x++)
-                    dark += picture.GetPixel(x, y).Red < 100 ? 1 : 0;
-            }
+            using var title = new SKBitmap();
+            Assert.True(picture.ExtractSubset(title, new SKRectI(0, 0, picture.Width, titleEnd)));
+            int dark = title.Pixels.Count(pixel => pixel.Red < 100);
             Assert.True(dark > 500, $"{file} has {dark} dark points in its title");
         }
     }
