@@ -148,7 +148,8 @@ public sealed class SteadyStateTests
         };
         // The limit allows just over ten of these clusters in the 9 s so far.
         var calls = new RareCalls("rare", PerSecond: 10, ClusterSeconds: 0.0085, ShareMin: 0.01);
-        var length = new ProbeLength(Seconds(2), Seconds(1), Seconds(calls.SecondsToPass), Seconds(calls.SecondsToGiveUp)) { Calls = calls };
+        var length =
+            new ProbeLength(Seconds(2), Seconds(1), Seconds(calls.SecondsToPass), Seconds(calls.SecondsToGiveUp)) { Calls = calls };
 
         SteadyVerdict verdict = SteadyState.Judge(Experiment with { Thresholds = [limit] }, soFar, length);
 

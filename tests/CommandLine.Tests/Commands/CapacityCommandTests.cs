@@ -138,10 +138,10 @@ public sealed class CapacityCommandTests : IDisposable
     {
         LiveResult("results/newest", "newest");
         LiveResult("elsewhere/named", "named");
+        string[] study = ["capacity", "known.yaml", "--seeds", "1", "--slo", "finality.p50 < 1ms", "--no-plan"];
 
-        (await _folder.RunAsync("capacity", "known.yaml", "--seeds", "1", "--slo", "finality.p50 < 1ms", "--out", "study")).Exits(3);
-        CommandOutcome named = (await _folder.RunAsync("capacity", "known.yaml", "--seeds", "1", "--slo", "finality.p50 < 1ms", "--json",
-            "--measured", "elsewhere/named")).Exits(3);
+        (await _folder.RunAsync([.. study, "--out", "study"])).Exits(3);
+        CommandOutcome named = (await _folder.RunAsync([.. study, "--json", "--measured", "elsewhere/named"])).Exits(3);
 
         Assert.Contains("Live run of newest", await File.ReadAllTextAsync(_folder["study/report.md"]), StringComparison.Ordinal);
         using var document = JsonDocument.Parse(named.Output);

@@ -1,6 +1,7 @@
 using System.Diagnostics;
 using System.Text.Json.Nodes;
 using Aurigraph.Applications;
+using Aurigraph.CommandLine.Tests.Running;
 using Aurigraph.Runs.Tests;
 using Bank;
 
@@ -35,12 +36,15 @@ public sealed class OtherProcessTests
         string[] arguments = [ApplicationProgram.Path, ApplicationProgram.ArgumentFor(application), "fuzz", "--seeds", "1", "--json"];
         // Other tests move this process into folders that they then delete, so the program needs a folder of its own.
         using var folder = new ScenarioFolder();
-        using Process process = Process.Start(new ProcessStartInfo("dotnet", arguments)
+        var start = new ProcessStartInfo("dotnet", arguments)
         {
             WorkingDirectory = folder.Path,
             RedirectStandardOutput = true,
             UseShellExecute = false,
-        })!;
+        };
+        foreach ((string name, string value) in CommandProcess.QuickStart)
+            start.Environment[name] = value;
+        using Process process = Process.Start(start)!;
         string output = await process.StandardOutput.ReadToEndAsync();
         await process.WaitForExitAsync();
         return (process.ExitCode, JsonNode.Parse(output)!);

@@ -10,6 +10,11 @@ internal sealed partial class CommandProcess : IDisposable
     /// <summary>After this time a process counts as stuck. Beside other tests, a cluster can take over a minute to start.</summary>
     public static readonly TimeSpan Deadline = TimeSpan.FromMinutes(3);
 
+    /// <summary>Test commands are short, so they spend most of their time on compiling, which these variables make quicker. Without the
+    /// last one, the runtime also maps its code through a file, which <see cref="StartWithShortFiles"/> would prevent.</summary>
+    public static readonly IReadOnlyList<(string Name, string Value)> QuickStart =
+        [("DOTNET_TieredCompilation", "1"), ("DOTNET_TieredPGO", "0"), ("DOTNET_EnableWriteXorExecute", "0")];
+
     private const double SecondsUnderWay = 1;
     private static readonly string Assembly = Path.Combine(AppContext.BaseDirectory, "aurigraph-sim.dll");
 
@@ -40,8 +45,7 @@ internal sealed partial class CommandProcess : IDisposable
 
     /// <summary>Starts the command where no file can have more than a few kilobytes, as on a disk that is almost full.</summary>
     public static CommandProcess StartWithShortFiles(string folder, params string[] arguments) =>
-        Start(folder, arguments, [("DOTNET_EnableWriteXorExecute", "0")], listens: true,
-            ["sh", "-c", "trap '' XFSZ; ulimit -f 8; exec \"$0\" \"$@\""]);
+        Start(folder, arguments, [], listens: true, ["sh", "-c", "trap '' XFSZ; ulimit -f 8; exec \"$0\" \"$@\""]);
 
     /// <summary>Starts the command through another one, which must replace itself with it.</summary>
     public static CommandProcess StartThrough(string[] launcher, string folder, params string[] arguments) =>
@@ -70,9 +74,7 @@ internal sealed partial class CommandProcess : IDisposable
         };
         foreach (string argument in command.Skip(1))
             start.ArgumentList.Add(argument);
-        // Test commands are short: with tiered compilation they take half the time.
-        foreach ((string name, string value) in ((string, string)[])[("DOTNET_TieredCompilation", "1"),
-            ("DOTNET_TieredPGO", "0"), .. environment])
+        foreach ((string name, string value) in QuickStart.Concat(environment))
             start.Environment[name] = value;
         Process process = Process.Start(start)!;
         process.StandardInput.Close();

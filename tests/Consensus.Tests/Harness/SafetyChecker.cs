@@ -54,8 +54,11 @@ internal sealed class SafetyChecker(IReadOnlyList<Machine> machines)
     public void After(Machine machine, Snapshot before, CoreOutput output)
     {
         HyperRaft core = machine.Core;
-        Assert.True(core.Term >= before.Term, $"A term decreased: {core} after {before}.");
-        Assert.True(core.CommitIndex >= before.Commit, $"A commit index decreased: {core} after {before}.");
+        // These checks run after every input, so their messages are only built when they fail.
+        if (core.Term < before.Term)
+            Assert.Fail($"A term decreased: {core} after {before}.");
+        if (core.CommitIndex < before.Commit)
+            Assert.Fail($"A commit index decreased: {core} after {before}.");
         CheckDurable(machine);
         if (output.Write is { } write)
             CheckWrite(machine, before, write);
@@ -105,8 +108,10 @@ internal sealed class SafetyChecker(IReadOnlyList<Machine> machines)
     {
         HyperRaft core = machine.Core;
         for (LogIndex index = core.DurableIndex; index >= core.FirstIndex && index > core.DurableIndex - 8; index = index.Previous)
-            Assert.True(machine.Disk.Holds(core.Entry(index)),
-                $"An entry counts as durable but is not on disk: {core.Entry(index)} of {core}.");
+        {
+            if (!machine.Disk.Holds(core.Entry(index)))
+                Assert.Fail($"An entry counts as durable but is not on disk: {core.Entry(index)} of {core}.");
+        }
     }
 
     /// <summary>Votes, confirmations and appends are sent only after the state they depend on is durable.</summary>

@@ -39,7 +39,7 @@ public static partial class ProgramRestart
             }
             catch (Exception problem) when (problem is IOException or UnauthorizedAccessException)
             {
-                // Then they are those of another user's process with this number, or the folder is read-only and has none of ours.
+                // Then they belong to another user's process with this number, or the folder is read-only and has none of ours.
             }
         }
     }
