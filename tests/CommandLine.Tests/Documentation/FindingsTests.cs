@@ -28,7 +28,9 @@ public sealed class FindingsTests
 
         var readme = new ReferencePage("README.md");
         readme.HasPart("options", ReadmeOptions(Table(report, "# ")));
-        readme.HasPart("planned", [Sentence(report, "**Remedy:** ").Split(" [")[0]]);
+        string condition = Sentence(report, "**Conditions:** ");
+        string firstDrawback = Sentence(report, "**You give up:** ").Split(". ")[0] + ".";
+        readme.HasPart("planned", [Sentence(report, "**Remedy:** ").Split(" [")[0], firstDrawback, condition]);
 
         var page = new ReferencePage("docs/options.md");
         page.HasPart("verdict", [$"**{Sentence(report, "# ")}**"]);
@@ -38,6 +40,7 @@ public sealed class FindingsTests
         page.HasPart("settings", Columns(Table(report, "## The best "),
             ["Scenario", "Highest TPS", "Model’s error", "Recommended", "Settings", "What you give up"]));
         page.HasPart("way", Columns(Table(report, "## The way "), ["Step", "Highest TPS", "Recommended", "Design"]));
+        page.HasPart("condition", [condition]);
         page.HasPart("cases", Table(report, "## Option B if "));
         page.HasPart("price", [price]);
 
