@@ -2,6 +2,7 @@ using Aurigraph.Capacity.Hardware;
 using Aurigraph.Capacity.Orders;
 using Aurigraph.Capacity.Planning;
 using Aurigraph.Experiment;
+using Aurigraph.Measurement;
 using Aurigraph.Reports.Text;
 using Aurigraph.Units;
 
@@ -20,10 +21,11 @@ internal static class OrderRisks
     /// <summary>The highest use of a resource with which a design above that rate has been confirmed.</summary>
     private const double ConfirmedUtilisation = 0.5;
 
-    /// <summary>The risks that even a short summary must name: the worst one, a node that cannot be restored, and a margin that is known to
-    /// be too small.</summary>
+    /// <summary>The risks that even a short summary must name: the worst one, a node that cannot be restored, a margin that is known to
+    /// be too small, and a percentile that the model predicts badly.</summary>
     public static IEnumerable<string> Foremost(Plan design, PlanRules rules) =>
-        Of(design, rules).Take(1).Union(SnapshotWords.Risks(design)).Union(EmptyCache(design)).Union(ThinMargin(design, rules));
+        Of(design, rules).Take(1).Union(SnapshotWords.Risks(design)).Union(EmptyCache(design)).Union(ThinMargin(design, rules))
+            .Union(HighPercentile(design));
 
     /// <summary>Whole sentences, the worst first: losing data, then stopping, then missing the target. There is at least one.</summary>
     public static IEnumerable<string> Of(Plan design, PlanRules rules)
@@ -46,7 +48,7 @@ internal static class OrderRisks
             yield return $"The loss of {OrderWords.AnyOf(stoppers)} stops the network{Spare(deployment)}.";
         foreach (string risk in SnapshotWords.Risks(design).Concat(ThinMargin(design, rules)))
             yield return risk;
-        foreach (string risk in EmptyCache(design))
+        foreach (string risk in EmptyCache(design).Concat(HighPercentile(design)))
             yield return risk;
         if (deployment.Containers.Max(c => StoreModel.Of(design.Experiment, c).ClosedShare) is > 0 and double closed)
         {
@@ -79,6 +81,8 @@ internal static class OrderRisks
         yield return $"The design assumes {CoreWords.Assumed(design.Experiment)}{disks}. Calibrate one machine before you rely on it.";
         if (OrderWords.Guessed(design) is { Length: > 0 } guessed)
             yield return $"These figures are guesses: {guessed}.";
+        if (design.Experiment.RecordLimits().HasRecords)
+            yield return "With records, real nodes usually sustain less than predicted. Try the design with `run --live`.";
         if (design.Experiment.RecordLimits().HasRecords && design.Experiment.Costs is { RecordMergeShare: null, StoreMergePerByteNs: > 0 })
             yield return "The cost table has no storeMergePerRecordByte, so the cost of merging records is a guess, and probably too high.";
         if (design.OutsideValidated is { } outside)
@@ -121,6 +125,13 @@ internal static class OrderRisks
                 + "behind. They kept up in a design that was planned with --max-utilisation 50% and --survive node.";
         }
     }
+
+    /// <summary>Returns one risk if the target limits finality beyond its 95th percentile, and otherwise none.</summary>
+    private static IEnumerable<string> HighPercentile(Plan design) =>
+        design.Target.Conditions.Select(condition => condition.LimitedFinality).OfType<string>()
+            .Where(name => Distribution.PercentileOf(name) > 95).Take(1)
+            .Select(name => $"The real {name} of finality can be much higher, because it depends on pauses, other tenants and switches. "
+                + "Measure it with `run --live`.");
 
     private static string Placement(Deployment deployment) => deployment.Hosts.Count <= SpreadGroupMax ? "a spread placement group"
         : "one spread placement group for each role (a role with more than seven machines needs a partition group)";

@@ -71,9 +71,12 @@ public static class OrderWords
             string border = bill.Lines.Where(line => line.Kind == BillKind.Traffic).MaxBy(line => line.Price)!.Item;
             return $"{Share(traffic)} of the bill is traffic {border}. Smaller transactions or fewer sites would lower it.";
         }
+        string archives = $"{Share(bill.ArchivePrice)} of the bill is the disks of the archives";
         string[] sentences =
         [
-            $"{Share(bill.ArchivePrice)} of the bill is the disks of the archives. A shorter storage.retention would lower it.",
+            design.Experiment.Workload.MeanShare is < 1 ? $"{archives}. A shorter storage.retention would lower it."
+                : $"{archives}, which fill at the target day and night. If the target is only your peak, set workload.meanShare. "
+                    + "A shorter storage.retention would also lower the bill.",
             ArchiveWords.WhyNotSpinning(bill, rules), ArchiveWords.FirstMonth(design),
         ];
         return bill.ArchivePrice <= bill.Total / 2 ? "" : string.Join(' ', sentences.Where(sentence => sentence.Length > 0));
@@ -123,7 +126,8 @@ public static class OrderWords
     internal static string Margin(Order order)
     {
         Assurance sure = order.Assurance;
-        string safe = double.IsFinite(sure.SafeTps) ? $", and in {sure.Needed} it sustains at least {DesignWords.Rate(sure.SafeTps)}" : "";
+        string safe = double.IsFinite(sure.SafeTps)
+            ? $"; in {sure.Needed} of them, its limit is at least {DesignWords.Rate(sure.SafeTps)}" : "";
         string drawn = order.Design.HighestTps is null ? "the uncertain inputs" : "uncertain costs and the model's error";
         return $"the design meets the target in {sure.Held} of {sure.Rates.Count} random samples of {drawn}{safe}";
     }
@@ -162,9 +166,11 @@ public static class OrderWords
         string age = e.Workload.Accounts.AddedRecords > 0 ? $" after {NumberFormat.Span(design.Bill.Horizon.Seconds)}" : "";
         string records = RecordLoad.Of(e) is { } load
             ? $"{NumberFormat.Short(load.Count)} records ({NumberFormat.DiskSize(load.StoredBytes)}){age}, " : "";
+        string latency = e.Network.Links.Count > 0 ? ""
+            : $"; messages between machines take {NumberFormat.Milliseconds(e.Network.Default.Latency.Mean.Seconds * 1_000)}";
         return $"{NumberFormat.Short(e.Workload.Accounts.Count)} accounts, {records}transactions of {e.Workload.MeanSize}, "
             + $"{WorkloadWords.Contracts(e.Workload)}, {WorkloadWords.Queries(e.Workload)}, "
-            + $"{(e.Crypto.Scheme == SignatureScheme.None ? "no signatures" : $"{Scheme(e.Crypto.Scheme)} {checker}")}; {archives}"
+            + $"{(e.Crypto.Scheme == SignatureScheme.None ? "no signatures" : $"{Scheme(e.Crypto.Scheme)} {checker}")}; {archives}{latency}"
             + string.Concat(CoreWords.Of(e).Select(cores => $"; every type of machine has {cores}"));
     }
 

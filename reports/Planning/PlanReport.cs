@@ -73,6 +73,10 @@ public static class PlanReport
             yield return $"designs must hold the {NumberFormat.DiskSize(records.StoredBytes)} of records that {which}; "
                 + "--horizon sets that age";
         }
+        else if (RecordLoad.Of(answer.Scenario) is { Creates: 0 })
+        {
+            yield return "the load creates no records; if yours does, set `creates` in workload.mix, which can multiply the price";
+        }
         if ((answer.Order?.Obstacle ?? answer.First.Obstacle)?.Condition is { } condition)
             yield return $"the target needs {condition}";
         Plan shown = answer.Shown;

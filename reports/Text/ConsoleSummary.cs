@@ -176,7 +176,7 @@ internal static class ConsoleSummary
         if (failed.Count == 0)
             return new Fact(Name, InsideSentence(Verdict.AllPassed(held, "The one threshold")) + Gap(result, missing));
         string[] shown = [.. failed.Take(linesMax - 1).Select(Failure)];
-        string rest = shown.Length == 0 ? "; see the report" : $"; {failed.Count} do not, the first are";
+        string rest = shown.Length == 0 ? "; see the report" : $"; {failed.Count} do not, among them";
         string holding = $"{NumberFormat.Count(held)} of {count} {(held == 1 ? "holds" : "hold")}";
         return new Fact(Name, shown.Length < failed.Count ? holding + rest : holding) { Details = shown };
     }

@@ -69,7 +69,10 @@ internal static class CapacityPage
         foreach (StudyCase asked in view.Study.Cases.Where(row => row.IsAsked))
             yield return Answer("What if", CaseWords.Sentence(asked).Replace("`", "", StringComparison.Ordinal));
         if (Risks.Of(view) is [_, ..] risks)
-            yield return Answer("What matters most:", string.Join(' ', risks.Select(risk => risk.Sentence)));
+        {
+            string label = view.Advice is null ? "What matters most:" : "What matters most for the recommended design:";
+            yield return Answer(label, string.Join(' ', risks.Select(risk => risk.Sentence)));
+        }
         yield return Answer("How sure is this?", screen.Caveat);
     }
 

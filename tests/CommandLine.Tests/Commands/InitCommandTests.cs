@@ -55,6 +55,7 @@ public sealed class InitCommandTests : IDisposable
         CommandOutcome ordered = (await _folder.RunAsync([.. next, "--no-verify"])).Exits(0);
 
         Assert.StartsWith("For 12,000 TPS that survive the loss of a zone, order 3 ", ordered.Output, StringComparison.Ordinal);
+        Assert.Contains("the load creates no records", ordered.Output, StringComparison.Ordinal);
     }
 
     [Fact]

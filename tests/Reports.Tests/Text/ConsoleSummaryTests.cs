@@ -44,7 +44,7 @@ public class ConsoleSummaryTests
 
         Assert.InRange(lines.Count, 10, ConsoleSummary.LinesMax);
         Assert.Contains(lines, l => l.Contains("200 in the report", StringComparison.Ordinal));
-        Assert.Contains(lines, l => l.Contains("50 do not, the first are", StringComparison.Ordinal));
+        Assert.Contains(lines, l => l.Contains("50 do not, among them", StringComparison.Ordinal));
     }
 
     [Theory]

@@ -130,6 +130,31 @@ public sealed class OrderRuleTests
         Assert.Equal(warns, risks.Any(risk => risk.StartsWith("The margin may be too small", StringComparison.Ordinal)));
     }
 
+    [Theory]
+    [InlineData("p95", false)]
+    [InlineData("mean", false)]
+    [InlineData("p99", true)]
+    public void A_summary_warns_of_a_limit_on_finality_beyond_the_95th_percentile(string figure, bool warns)
+    {
+        var limit = new Threshold($"finality.{figure} < 200ms", $"finality.{figure}", "<", 200);
+        Plan plan = Cheapest(Load(Plain), 1_000, Kept) with { Target = new PlanTarget(1_000, [limit]) };
+
+        Assert.Equal(warns, OrderRisks.Foremost(plan, Kept).Any(risk => risk.StartsWith($"The real {figure}", StringComparison.Ordinal)));
+    }
+
+    [Theory]
+    [InlineData("100%", true)]
+    [InlineData("50%", false)]
+    public void A_bill_that_is_mostly_archives_says_if_they_fill_at_the_peak(string meanShare, bool isAtPeak)
+    {
+        Needs needs = Plain with { Retention = Duration.FromSeconds(365 * 86_400) };
+
+        string said = OrderWords.Dominant(Cheapest(Load(needs, $"workload.meanShare={meanShare}"), 5_000, OnAws), OnAws);
+
+        Assert.Contains("of the bill is the disks of the archives", said, StringComparison.Ordinal);
+        Assert.Equal(isAtPeak, said.Contains("set workload.meanShare", StringComparison.Ordinal));
+    }
+
     [Fact]
     public void Disks_that_a_stop_erases_are_the_first_risk_of_an_order_that_allows_them()
     {

@@ -38,7 +38,10 @@ public sealed record Assurance(IReadOnlyList<double> Rates, int Held, int Needed
             .Select(o => (o.Rung.Resource, o.Use)).DefaultIfEmpty(("", 0)).MaxBy(o => o.Item2);
         string? shortfall = new DiskNeeds(plan.Experiment, tps, rules).Shortage(plan.Experiment.Deployment);
         if (use > rules.UtilisationMax)
-            shortfall ??= $"it keeps {busiest} {NumberFormat.Percent(use)} busy and meets the target in {held} of {rates.Length} samples";
+        {
+            shortfall ??= $"it keeps {busiest} {NumberFormat.Percent(use)} busy, and must stay below "
+                + $"{NumberFormat.Percent(rules.UtilisationMax)}; it meets the target in {held} of {rates.Length} samples";
+        }
         if (held < needed)
             shortfall ??= $"it meets the target in only {held} of {rates.Length} samples, and {needed} are needed";
         return new Assurance(rates, held, needed, busiest, use, shortfall);

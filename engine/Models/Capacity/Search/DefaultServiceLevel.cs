@@ -32,7 +32,7 @@ public sealed record DefaultServiceLevel(IReadOnlyList<Threshold> Conditions, st
             .Where(limit => scenarios.Skip(1)
                 .All(s => s.Thresholds.Any(t => (t.Metric, t.Comparison, t.Limit) == (limit.Metric, limit.Comparison, limit.Limit))))];
         return shared.Count == 0 ? Standard : new DefaultServiceLevel([.. shared, NothingLost],
-            $"it follows from the finality thresholds of {(scenarios.Count == 1 ? "the scenario" : "all scenarios")}");
+            $"these are the finality thresholds of {(scenarios.Count == 1 ? "the scenario" : "all scenarios")}");
     }
 
     /// <summary>Returns this level, or a less strict one if an idle network cannot meet the usual level.</summary>
