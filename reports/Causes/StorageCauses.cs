@@ -81,9 +81,11 @@ internal sealed class StorageCauses(Evidence run)
     {
         Container[] executing = [.. run.Deployment.Containers.Where(c => c.Role != NodeRole.Slim)];
         ByteCount cache = executing.Max(c => Changes.Size(c.CacheIn(run.Experiment.Storage).Bytes * (double)run.Factor));
+        // A container's own cache, which every order states, would replace a change of the key for all nodes.
+        IEnumerable<string> caches = run.Changes.OfContainers(executing, "storage.cache", _ => cache.ToString());
         return Evidence.Found(CauseKinds.DiskReads, cause,
             "Give the state stores a larger cache. If the records are much larger than any cache, use disks with faster reads.",
-            [$"storage.cache={cache}", .. run.Changes.Memory(executing, c => c.Memory + (cache * c.Processes))]);
+            [.. caches, .. run.Changes.Memory(executing, c => c.Memory + (cache * c.Processes))]);
     }
 
     private Diagnosis BalancesInMemory(string cause)

@@ -21,6 +21,7 @@ public sealed class RemedyTests
 
     private const string Checks = "workload.mix=[{ name: check, share: 100%, writes: 0, records: { reads: 1, size: 1KB } }]";
     private const string Cached = "workload.records.existing=100K";
+    private const string FewRecords = "workload.records.existing=15K";
     private const string LostEdge = "faults=[{ at: 600ms, crash: edge-1 }]";
     private const string Wipe = "faults=[{ at: 1s, crash: dc, restartAfter: 200ms, disk: wiped }]";
     private const string Light = "workload.stages[0].rate=200/s";
@@ -28,6 +29,9 @@ public sealed class RemedyTests
     [Theory]
     [InlineData("disk-reads", "cache serves only", "workload.accounts.count=1M", "storage.cache=4MB", "costs.diskReadIops=1K/s")]
     [InlineData("disk-reads", "start with empty caches", Checks, Cached, "runtime.start=cold", "costs.diskReadIops=1K/s")]
+    [InlineData("disk-reads", "cache serves only", Checks, FewRecords, "storage.cache=4MB", "costs.diskReadIops=1K/s")]
+    [InlineData("disk-reads", "cache serves only", Checks, FewRecords, "deployment.containers[*].storage.cache=4MB",
+        "costs.diskReadIops=1K/s")]
     [InlineData("disk-writes", "writes every transaction", "costs.diskBandwidth=300KB/s")]
     [InlineData("disk-writes", "host a", Hosts, "deployment.containers[0].host=a", "deployment.hosts[0].disk.bandwidth=1MB/s")]
     [InlineData("disk-writes", "The validator writes", Hosts, "deployment.containers[0].host=a",
