@@ -79,7 +79,7 @@ internal sealed partial class ShapeStyle
             return hasTag && HasClasses((string?)element.Attribute("class") ?? "");
         }
 
-        // A picture has thousands of shapes, and few rules pass the first test.
+        // A picture has thousands of shapes, and few rules match one. Looking for a substring first usually saves the split.
         private bool HasClasses(string written) => Classes.Length == 0
             || (written.Contains(Classes[0], StringComparison.Ordinal) && Classes.All(written.Split(' ').Contains));
     }

@@ -22,10 +22,10 @@ internal static class OrderRisks
     private const double ConfirmedUtilisation = 0.5;
 
     /// <summary>The risks that even a short summary must name: the worst one, a node that cannot be restored, a margin that is known to
-    /// be too small, and a percentile that the model predicts badly.</summary>
+    /// be too small, and whatever the model predicts too optimistically.</summary>
     public static IEnumerable<string> Foremost(Plan design, PlanRules rules) =>
         Of(design, rules).Take(1).Union(SnapshotWords.Risks(design)).Union(EmptyCache(design)).Union(ThinMargin(design, rules))
-            .Union(HighPercentile(design));
+            .Union(Optimism(design));
 
     /// <summary>Whole sentences, the worst first: losing data, then stopping, then missing the target. There is at least one.</summary>
     public static IEnumerable<string> Of(Plan design, PlanRules rules)
@@ -48,7 +48,7 @@ internal static class OrderRisks
             yield return $"The loss of {OrderWords.AnyOf(stoppers)} stops the network{Spare(deployment)}.";
         foreach (string risk in SnapshotWords.Risks(design).Concat(ThinMargin(design, rules)))
             yield return risk;
-        foreach (string risk in EmptyCache(design).Concat(HighPercentile(design)))
+        foreach (string risk in EmptyCache(design))
             yield return risk;
         if (deployment.Containers.Max(c => StoreModel.Of(design.Experiment, c).ClosedShare) is > 0 and double closed)
         {
@@ -71,7 +71,7 @@ internal static class OrderRisks
         if (rules.Machines?.Allowed.Contains(MachineTrait.Arm) == true && design.Experiment.ChecksInGroups())
         {
             yield return "Arm processors check signatures one by one, which takes several times the cores of this design. "
-                + "For them, plan again with `--set costs.verifyGroupSpeedup=1`.";
+                + "For them, plan again with --set costs.verifyGroupSpeedup=1.";
         }
         if (rules is { Survive: LossUnit.Host, Machines.Volumes.Count: > 0 } && !deployment.HasBorders())
             yield return $"Two rented machines may share one server. Start them in {Placement(deployment)}, so that they fail separately.";
@@ -79,10 +79,10 @@ internal static class OrderRisks
             .Any(line => line is { Kind: BillKind.Machine, Price: null, Machine.Host: { Disk: not { StatesSpeed: true } } });
         string disks = lacksDisk ? $", and the disk of {CoreWords.Table(design.Experiment.Costs)}" : "";
         yield return $"The design assumes {CoreWords.Assumed(design.Experiment)}{disks}. Calibrate one machine before you rely on it.";
+        foreach (string risk in Optimism(design))
+            yield return risk;
         if (OrderWords.Guessed(design) is { Length: > 0 } guessed)
             yield return $"These figures are guesses: {guessed}.";
-        if (design.Experiment.RecordLimits().HasRecords)
-            yield return "With records, real nodes usually sustain less than predicted. Try the design with `run --live`.";
         if (design.Experiment.RecordLimits().HasRecords && design.Experiment.Costs is { RecordMergeShare: null, StoreMergePerByteNs: > 0 })
             yield return "The cost table has no storeMergePerRecordByte, so the cost of merging records is a guess, and probably too high.";
         if (design.OutsideValidated is { } outside)
@@ -126,12 +126,19 @@ internal static class OrderRisks
         }
     }
 
-    /// <summary>Returns one risk if the target limits finality beyond its 95th percentile, and otherwise none.</summary>
-    private static IEnumerable<string> HighPercentile(Plan design) =>
-        design.Target.Conditions.Select(condition => condition.LimitedFinality).OfType<string>()
-            .Where(name => Distribution.PercentileOf(name) > 95).Take(1)
-            .Select(name => $"The real {name} of finality can be much higher, because it depends on pauses, other tenants and switches. "
-                + "Measure it with `run --live`.");
+    /// <summary>Returns a risk for each figure that real nodes are known to miss: throughput with records, and finality beyond its 95th
+    /// percentile.</summary>
+    private static IEnumerable<string> Optimism(Plan design)
+    {
+        if (design.Experiment.RecordLimits().HasRecords)
+            yield return "With records, real nodes usually sustain less than predicted. Try the design in a live run.";
+        IEnumerable<string> limited = design.Target.Conditions.Select(condition => condition.LimitedFinality).OfType<string>();
+        if (limited.FirstOrDefault(name => Distribution.PercentileOf(name) > 95) is { } percentile)
+        {
+            yield return $"The real {percentile} of finality can be much higher, because it depends on pauses, other tenants and network "
+                + "switches. Measure it in a live run.";
+        }
+    }
 
     private static string Placement(Deployment deployment) => deployment.Hosts.Count <= SpreadGroupMax ? "a spread placement group"
         : "one spread placement group for each role (a role with more than seven machines needs a partition group)";

@@ -75,7 +75,7 @@ public static class PlanReport
         }
         else if (RecordLoad.Of(answer.Scenario) is { Creates: 0 })
         {
-            yield return "the load creates no records; if yours does, set `creates` in workload.mix, which can multiply the price";
+            yield return "the load creates no records; if yours does, set records.creates in workload.mix, which can multiply the price";
         }
         if ((answer.Order?.Obstacle ?? answer.First.Obstacle)?.Condition is { } condition)
             yield return $"the target needs {condition}";

@@ -143,6 +143,16 @@ public sealed class OrderRuleTests
     }
 
     [Theory]
+    [InlineData("seed=1", false)]
+    [InlineData("workload.mix=[{ name: issue, share: 100%, records: { creates: 1, size: 1KB } }]", true)]
+    public void A_summary_warns_that_real_nodes_with_records_sustain_less(string setting, bool warns)
+    {
+        Plan plan = Cheapest(Load(Plain, setting), 100, Kept);
+
+        Assert.Equal(warns, OrderRisks.Foremost(plan, Kept).Any(risk => risk.StartsWith("With records", StringComparison.Ordinal)));
+    }
+
+    [Theory]
     [InlineData("100%", true)]
     [InlineData("50%", false)]
     public void A_bill_that_is_mostly_archives_says_if_they_fill_at_the_peak(string meanShare, bool isAtPeak)
