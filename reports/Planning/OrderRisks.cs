@@ -22,7 +22,7 @@ internal static class OrderRisks
     private const double ConfirmedUtilisation = 0.5;
 
     /// <summary>The risks that even a short summary must name: the worst one, a node that cannot be restored, a margin that is known to
-    /// be too small, and whatever the model predicts too optimistically.</summary>
+    /// be too small, an empty cache, and the optimism of the model about records and high percentiles of finality.</summary>
     public static IEnumerable<string> Foremost(Plan design, PlanRules rules) =>
         Of(design, rules).Take(1).Union(SnapshotWords.Risks(design)).Union(EmptyCache(design)).Union(ThinMargin(design, rules))
             .Union(Optimism(design));
