@@ -51,7 +51,7 @@ public static class PlanReport
         Workload load = answer.Scenario.Workload;
         bool sendsAgain = load.Protocol != ClientProtocol.Driver || load.FailsOver || answer.Rules.Survive is not null;
         return !sendsAgain || answer.Scenario.Storage.Nonces == NonceRule.Ordered ? null
-            : "sending a transfer again can pay twice; it needs ordered nonces, so give a new network `storage.nonces: ordered`";
+            : "sending a transfer again can pay twice; remove `storage.nonces: any` unless the ledger began with it";
     }
 
     /// <summary>What limits every design, one line each.</summary>

@@ -55,7 +55,7 @@ internal sealed record ResolvedScenario(KeyValues Root, ExperimentDefinition Ful
             StorageBuilder.Complete(storage, context);
         Deployment? deployment = DeploymentChecks.Fits(root, context) ? DeploymentBuilder.Build(root) : null;
         if (storage is not null)
-            StorageBuilder.Check(storage, root.GetOr(ScenarioKeys.Workload, null), deployment, context);
+            StorageBuilder.Check(storage, root.GetOr(ScenarioKeys.Workload, null), context);
         if (workload is not null && storage is not null)
             WorkloadBuilder.CheckResending(workload, storage, context);
         IReadOnlyList<Threshold> thresholds = ScenarioChecks.Run(root, deployment, context);

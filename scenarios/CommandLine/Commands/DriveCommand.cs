@@ -6,6 +6,7 @@ using Aurigraph.CommandLine.Output;
 using Aurigraph.Experiment;
 using Aurigraph.Live.Load;
 using Aurigraph.Live.Network;
+using Aurigraph.Live.Nodes;
 using Aurigraph.Reports.Output;
 using Aurigraph.Testbed.Driving;
 using Aurigraph.Testbed.Sessions;
@@ -61,21 +62,27 @@ internal static class DriveCommand
         {
             (Duration? window, uint driver) = Read(new ArgumentReading(parsed.CommandResult), time, number);
             string[] changes = [.. parsed.GetValue(set) ?? [], .. slowdown.Overrides(parsed)];
-            if (ScenarioLoading.Load(parsed.GetValue(file)!, CommonArguments.Overrides(changes, parsed.GetValue(seed))) is not { } scenario)
+            if (NetworkScenario.Load(parsed.GetValue(file)!, CommonArguments.Overrides(changes, parsed.GetValue(seed)),
+                stated => FindLedger(stated, parsed.GetValue(target)!)) is not { Scenario: var scenario })
                 return ExitCode.Usage;
             IEnumerable<string> ofLoad = LiveSupport.OfRunningNodes(scenario.Experiment).Select(error => $"{scenario.File}: {error}");
             string[] refusals = [.. LiveSession.Refusals(scenario), .. ofLoad];
             if (refusals.Length > 0)
                 return Terminal.Refuse(refusals);
-            ExperimentDefinition experiment = scenario.Experiment;
-            NodeId[] admitting = [.. experiment.Deployment.Nodes(experiment.Workload.SubmitTo)];
-            (IReadOnlyDictionary<NodeId, NodeAddress>? targets, string error) = DriveTargets.Read(admitting, parsed.GetValue(target)!);
+            (IReadOnlyDictionary<NodeId, NodeAddress>? targets, string error) = TargetsOf(scenario.Experiment, parsed.GetValue(target)!);
             return targets is null
                 ? Terminal.Refuse($"aurigraph-sim: --target {error}.")
                 : Run(new DriveRequest(scenario, targets, window, driver), parsed.GetValue(output)!, parsed.GetValue(json));
         });
         return command;
     }
+
+    private static (IReadOnlyDictionary<NodeId, NodeAddress>? Targets, string Error) TargetsOf(
+        ExperimentDefinition experiment, string[] stated) =>
+        DriveTargets.Read([.. experiment.Deployment.Nodes(experiment.Workload.SubmitTo)], stated);
+
+    private static NonceRule? FindLedger(ExperimentDefinition experiment, string[] stated) =>
+        LedgerSearch.AmongAsync(experiment.Live, TargetsOf(experiment, stated).Targets?.Values ?? []).GetAwaiter().GetResult();
 
     private static (Duration? Window, uint Driver) Read(ArgumentReading reading, Option<string?> time, Option<string?> number)
     {

@@ -79,8 +79,9 @@ internal static class NodeCommand
         log.AddTo(command);
         command.SetAction(parsed =>
         {
-            if (ScenarioLoading.Load(parsed.GetValue(config)!, [.. parsed.GetValue(set) ?? [], .. slowdown.Overrides(parsed)])
-                is not { } scenario)
+            if (NetworkScenario.Load(parsed.GetValue(config)!, [.. parsed.GetValue(set) ?? [], .. slowdown.Overrides(parsed)],
+                stated => FindLedger(stated, parsed.GetValue(id)!, parsed.GetValue(data)!, asksPeers: !parsed.GetValue(verify)))
+                is not { Scenario: var scenario })
                 return ExitCode.Usage;
             if (Problem(scenario, parsed.GetValue(id)!, parsed.GetValue(otlp), parsed.GetValue(verify)) is { } problem)
                 return Terminal.Refuse($"aurigraph-sim: {problem}");
@@ -108,6 +109,16 @@ internal static class NodeCommand
             return run is null ? Run(nodes, parsed.GetValue(json) ? """{ "up": true }""" : "up") : RunAsOrdered(nodes, run);
         });
         return command;
+    }
+
+    /// <summary>Looks in the folders of the nodes, and asks the other validators only if those are new.</summary>
+    private static NonceRule? FindLedger(ExperimentDefinition experiment, string[] ids, string data, bool asksPeers)
+    {
+        NodeId[] own = [.. ids.Select(id => NodeId.TryParse(id, out NodeId node) ? node : NodeId.None).Distinct()];
+        IEnumerable<NodeAddress> validators =
+            experiment.Deployment.Nodes(NodeRole.Validator).Except(own).Select(new AddressBook(experiment).Peers);
+        return LedgerSearch.InFolders(own.Select(node => NodeProcess.FolderOf(data, node, own.Length)))
+            ?? (asksPeers ? LedgerSearch.AmongAsync(experiment.Live, validators).GetAwaiter().GetResult() : null);
     }
 
     private static string? Problem(LoadedScenario scenario, string[] ids, string? otlp, bool onlyReads)

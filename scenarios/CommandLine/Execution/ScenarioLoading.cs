@@ -9,9 +9,12 @@ namespace Aurigraph.CommandLine.Execution;
 internal static class ScenarioLoading
 {
     /// <summary>Reads a scenario. If it has errors, prints all of them to standard error and returns null.</summary>
-    public static LoadedScenario? Load(string file, IReadOnlyList<string> overrides)
+    public static LoadedScenario? Load(string file, IReadOnlyList<string> overrides) =>
+        Of(file, overrides, ScenarioReader.Read(file, overrides));
+
+    /// <summary>The same for a scenario that has been read.</summary>
+    public static LoadedScenario? Of(string file, IReadOnlyList<string> overrides, ScenarioReading reading)
     {
-        ScenarioReading reading = ScenarioReader.Read(file, overrides);
         if (reading.IsValid)
             return new LoadedScenario(file, overrides, reading.Experiment, reading);
         Terminal.Warn(

@@ -13,7 +13,7 @@ internal static class MemoryAdvice
     {
         StorageSettings storage = experiment.Storage;
         warnings.When(!storage.IsOnDisk && storage.AccountSize > StorageSettings.UsualAccountSize, "memory.balances-only",
-            $"Accounts have {NumberFormat.Bytes(storage.AccountSize)}, but in memory a node holds only their balances of 8 bytes. "
+            $"Accounts have {NumberFormat.Bytes(storage.AccountSize)}, but in memory a node holds only their balances and nonces. "
             + "No transaction reads or writes the rest; to simulate that, keep the state on disk.");
         foreach (IGrouping<(NodeRole, long, long), Container> same in experiment.Deployment.Containers.GroupBy(c => (c.Role,
             c.FixedMemory.Bytes, c.Memory.Bytes)))

@@ -19,6 +19,8 @@ internal static class TimingAdvice
         warnings.When(experiment.Storage.Sync == SyncMode.None, "storage.not-durable",
             "With `storage.sync: none`, a power failure loses acknowledged transactions. A simulated crash shows that only with " +
             "`disk: unsynced`. Use it for comparison only.");
+        warnings.When(experiment.Storage.Nonces == NonceRule.Any, "storage.pays-twice",
+            "With `storage.nonces: any`, a transfer that is sent again can be paid again. Remove the key unless the ledger began with it.");
     }
 
     private static void AdviseOnElections(ExperimentDefinition experiment, WarningList warnings)

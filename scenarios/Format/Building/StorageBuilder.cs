@@ -8,11 +8,8 @@ namespace Aurigraph.Scenarios.Building;
 /// <summary>Builds the settings of the state store. The size of the state is always the number of accounts times the size of one.</summary>
 internal static class StorageBuilder
 {
-    /// <summary>Bytes of a balance, if a node keeps accounts in memory.</summary>
-    private const int BalanceSize = 8;
-
-    /// <summary>Balances and nonces lie in one array, which has at most 2^31 numbers.</summary>
-    public const int OrderedAccountsMax = 700_000_000;
+    /// <summary>In memory, balances and nonces lie in one array, which has at most 2^31 numbers.</summary>
+    private const int OrderedAccountsMax = 700_000_000;
 
     /// <summary>Removes <c>accountSize</c> if the size of the state is given, or adds an error if both are.</summary>
     public static void Complete(KeyValues storage, ReadContext context)
@@ -26,24 +23,17 @@ internal static class StorageBuilder
             storage.Remove(NodeKeys.AccountSize);
     }
 
-    /// <summary>Adds an error if whole checkpoints or ordered nonces lack what they need.</summary>
-    public static void Check(KeyValues storage, KeyValues? workload, Deployment? deployment, ReadContext context)
+    /// <summary>Adds an error if whole checkpoints lack what they need.</summary>
+    public static void Check(KeyValues storage, KeyValues? workload, ReadContext context)
     {
         bool isWhole = storage.GetOr(NodeKeys.CheckpointInterval, null) is not null;
         if (isWhole && storage.GetOr(NodeKeys.Engine, StateEngine.RocksDb) == StateEngine.Memory)
             Refuse(NodeKeys.CheckpointInterval, "`engine: memory` writes no checkpoints; use another engine, or remove this key");
         else if (isWhole && storage.GetOr(NodeKeys.State, StateMode.Memory) == StateMode.Disk)
             Refuse(NodeKeys.CheckpointInterval, "whole checkpoints need all accounts in memory; set `state: memory`, or remove this key");
-        if (storage.GetOr(NodeKeys.Nonces, NonceRule.Any) != NonceRule.Ordered)
-            return;
-        if (!isWhole)
-            Refuse(NodeKeys.Nonces, "ordered nonces are stored in whole checkpoints; set `state: memory` and a `checkpointInterval` "
-                + "such as 30s, or remove this key");
-        else if (AccountsOf(workload) > OrderedAccountsMax)
-            Refuse(NodeKeys.Nonces, "a node holds the nonces of at most 700M accounts; lower `workload.accounts.count`");
-        else if (AccountsOf(workload) is > 0 and var accounts && accounts < deployment?.AllNodes.Count())
-            Refuse(NodeKeys.Nonces, "the load driver gives each node payers of its own; raise `workload.accounts.count` to at least "
-                + "the number of nodes");
+        if (isWhole && NoncesOf(storage) == NonceRule.Ordered && AccountsOf(workload) > OrderedAccountsMax)
+            Refuse(NodeKeys.CheckpointInterval, "a node holds the balances and nonces of at most 700M accounts in memory; remove this key "
+                + "and set `state: disk`, or lower `workload.accounts.count`");
 
         void Refuse(Key key, string why) => context.Errors.Add(storage.At(key), storage.PathOf(key), why);
     }
@@ -60,7 +50,7 @@ internal static class StorageBuilder
         {
             State = storage.Get(NodeKeys.State),
             CheckpointInterval = storage.GetOr(NodeKeys.CheckpointInterval, null),
-            Nonces = storage.GetOr(NodeKeys.Nonces, NonceRule.Any),
+            Nonces = NoncesOf(storage),
             Retention = storage.TryGet(NodeKeys.Retention, out Duration retention) ? retention : null,
             ReadAhead = storage.TryGet(NodeKeys.ReadAhead, out ByteCount readAhead) ? readAhead : null,
             MergeThreads = storage.TryGet(NodeKeys.MergeThreads, out int threads) ? threads : null,
@@ -80,9 +70,13 @@ internal static class StorageBuilder
     {
         if (!IsInMemory(storage) || AccountsOf(workload) is not { } accounts)
             return cache;
-        return storage!.GetOr(NodeKeys.CheckpointInterval, null) is null ? new ByteCount(accounts * BalanceSize * nodes)
-            : WholeCheckpoint.MemoryOf(accounts, storage.GetOr(NodeKeys.Nonces, NonceRule.Any)) * nodes;
+        return storage!.GetOr(NodeKeys.CheckpointInterval, null) is null
+            ? new ByteCount(accounts * StorageSettings.BytesOfAccount(NoncesOf(storage)) * nodes)
+            : WholeCheckpoint.MemoryOf(accounts, NoncesOf(storage)) * nodes;
     }
+
+    /// <summary>The rule for nonces; the default if the key has an error.</summary>
+    public static NonceRule NoncesOf(KeyValues storage) => storage.GetOr(NodeKeys.Nonces, NonceRule.Ordered);
 
     /// <summary>Whether nodes hold the accounts in memory, and still have a database; false for null.</summary>
     public static bool IsInMemory(KeyValues? storage) => storage?.GetOr(NodeKeys.State, StateMode.Disk) == StateMode.Memory

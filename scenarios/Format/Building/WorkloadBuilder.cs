@@ -54,8 +54,8 @@ internal static class WorkloadBuilder
     {
         if (workload.GetOr(WorkloadKeys.Client, null) is not { } client || !client.GetOr(WorkloadKeys.Resend, false))
             return;
-        if (storage.GetOr(NodeKeys.Nonces, NonceRule.Any) != NonceRule.Ordered)
-            Refuse("a transfer that is sent again can be paid twice unless nonces are ordered; set `storage.nonces: ordered`");
+        if (StorageBuilder.NoncesOf(storage) != NonceRule.Ordered)
+            Refuse("a transfer that is sent again can be paid twice with `storage.nonces: any`; give a new network ordered nonces");
         else if (workload.GetOr(WorkloadKeys.Retry, null)?.Group is not null)
             Refuse("`workload.retry` makes a new transaction of each one that fails, so the same one cannot be sent again; remove `retry`");
 

@@ -47,7 +47,7 @@ internal static class LiveChecks
     private static void StreamAge(KeyValues root, KeyValues live, ReadContext context)
     {
         if (live.Has(LiveKeys.MaxStreamAge) && root.TryGet(ScenarioKeys.Storage, out KeyValues? storage)
-            && storage.GetOr(NodeKeys.Nonces, NonceRule.Any) != NonceRule.Ordered)
+            && storage.GetOr(NodeKeys.Nonces, NonceRule.Ordered) == NonceRule.Any)
             context.Errors.Add(live.At(LiveKeys.MaxStreamAge), live.PathOf(LiveKeys.MaxStreamAge),
                 "a client whose stream ends sends its open transfers again, and could pay twice; "
                 + "remove this key, or give a new network `storage.nonces: ordered`");

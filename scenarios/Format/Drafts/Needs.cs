@@ -7,8 +7,6 @@ namespace Aurigraph.Scenarios.Drafts;
 public sealed record Needs(DraftChoices Choices)
 {
     private const int QuorumMin = 3;
-    private const long AccountsUnstated = 1_000_000;
-
     /// <summary>The limit of the <see cref="Percentile"/> of finality; null for one that suits the network.</summary>
     public Duration? Finality { get; init; }
 
@@ -81,11 +79,8 @@ public sealed record Needs(DraftChoices Choices)
                let sharers = roles.Sum(other => Share(other.Count, site, sites))
                select Container(role.Role, Share(role.Count, site, sites), weights, sharers) with { Keys = KeysOf(site, regions) },
         ];
-        string? unordered = Nonces.Obstacle(containers);
         return new ScenarioDraft(Choices.Name, containers, Choices.Rate ?? 1_000)
         {
-            NonceKeys = unordered is null ? Nonces.Keys : null,
-            Remarks = unordered is null ? [] : [unordered],
             Network = Network,
             Hosts = [.. Enumerable.Range(1, Servers ?? 0).Select(Host)],
             Settings = (isDistant ? "consensus: { electionTimeout: 1s, heartbeat: 100ms }  # several round trips between regions\n" : "")
@@ -114,9 +109,7 @@ public sealed record Needs(DraftChoices Choices)
 
     private double Cores => Choices.Cores ?? 2;
 
-    private ByteCount Memory => Choices.Memory ?? Nonces.AmpleMemory;
-
-    private NonceChoice Nonces => new(Accounts ?? AccountsUnstated);
+    private ByteCount Memory => Choices.Memory ?? new ByteCount(2_000_000_000);
 
     /// <summary>How many of some containers a site gets when they are dealt in turn.</summary>
     private static int Share(int count, int site, int sites) => (count + sites - 1 - site) / sites;

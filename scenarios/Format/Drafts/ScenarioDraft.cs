@@ -57,9 +57,6 @@ public sealed record ScenarioDraft(string Name, IReadOnlyList<ContainerDraft> Co
     /// <inheritdoc cref="Needs.Clients"/>
     internal string? Clients { get; init; }
 
-    /// <summary>The keys of <c>storage</c> that order nonces; null to leave them as they are.</summary>
-    internal string? NonceKeys { get; init; }
-
     /// <summary>Further sections of the scenario, as YAML.</summary>
     internal string Settings { get; init; } = "";
 
@@ -171,11 +168,6 @@ public sealed record ScenarioDraft(string Name, IReadOnlyList<ContainerDraft> Co
         long smallest = Containers.Min(c => c.Memory.Bytes) / 1_000_000;
         bool isSmall = smallest < 1_000;
         List<(string Keys, string Why)> parts = [];
-        if (NonceKeys is not null)
-        {
-            parts.Add((NonceKeys, "With ordered nonces, a client can send a transfer again and pays once. They cannot be set later.\n"
-                + "# They need `state: memory`: nodes hold the balances in memory, and write them to disk at each checkpoint."));
-        }
         if (isSmall)
         {
             parts.Add((FormattableString.Invariant($"cache: {Math.Max(4, smallest / 8)}MB, writeBuffer: {Math.Max(2, smallest / 32)}MB"),

@@ -77,17 +77,18 @@ internal static class NodeKeys
     public static readonly Key<StateMode> State = new("state",
         new ChoiceShape<StateMode>(("disk", StateMode.Disk), ("memory", StateMode.Memory)),
         "Where a node looks up accounts. `disk`: in the state store and its cache, so that the state may be larger than memory. " +
-        "`memory`: in memory, as a balance of 8 bytes per account, written to the state store with each checkpoint.") { Default = "disk" };
+        "`memory`: in memory, with 24 bytes per account for its balance and its nonces, written to the state store with each checkpoint.")
+    { Default = "disk" };
     public static readonly Key<Duration?> CheckpointInterval = new("checkpointInterval",
         Quantities.OptionalTime.Positive().Or("auto", null),
         "With `state: memory`, the time between whole checkpoints: a node writes all accounts to a file while it goes on applying, and " +
-        "replays the log after a restart. It needs 16.25 bytes of memory per account. `auto`: checkpoints hold what has changed, and " +
+        "replays the log after a restart. It needs 48.75 bytes of memory per account. `auto`: checkpoints hold what has changed, and " +
         "are at most 750ms apart.") { DefaultNote = "`auto`" };
     public static readonly Key<NonceRule> Nonces = new("nonces",
         new ChoiceShape<NonceRule>(("any", NonceRule.Any), ("ordered", NonceRule.Ordered)),
-        "`any`: nonces are arbitrary, and the ledger skips a repetition of one of the last 8,192 transfers. `ordered`: the nonces of " +
-        "each payer rise, and the ledger accepts each at most once, ever. That needs a `checkpointInterval`, and raises the memory per " +
-        "account to 48.75 bytes. A network cannot change this key later.") { DefaultNote = "`any`" };
+        "`ordered`: the nonces of each payer rise, and the ledger accepts each at most once, ever. `any`: nonces are arbitrary, and a " +
+        "transfer that is sent again after 8,192 others is paid again. A ledger cannot change its rule, so without this key, `node` and " +
+        "`drive` use the rule of the ledger that they find.") { Default = "ordered" };
     public static readonly Key<Duration> Retention = new("retention", Quantities.Time.Positive(),
         "How long a slim node keeps what it has archived. It then deletes it for good, but not before its export has taken it.")
     {

@@ -41,7 +41,8 @@ internal sealed class StoredGrowth(
     {
         StorageSettings storage = experiment.Storage;
         bool keepsRest = storage is { IsOnDisk: false, Engine: not StateEngine.Memory } && container.Role != NodeRole.Slim;
-        double rest = keepsRest ? Math.Max(0, storage.AccountSize - sizeof(long)) * experiment.Workload.Accounts.Count * existing : 0;
+        double rest = !keepsRest ? 0
+            : Math.Max(0, storage.AccountSize - storage.UsedAccountBytes) * experiment.Workload.Accounts.Count * existing;
         return DiskFootprint.State(experiment, container, existing) + rest;
     }
 

@@ -119,7 +119,8 @@ internal sealed record Design(ExperimentDefinition Experiment, IReadOnlyList<int
     private Design WithBalances()
     {
         (StorageSettings storage, long accounts) = (Experiment.Storage, Experiment.Workload.Accounts.Count);
-        long ofNode = storage.WritesWholeCheckpoints ? WholeCheckpoint.MemoryOf(accounts, storage.Nonces).Bytes : sizeof(long) * accounts;
+        long ofNode = storage.WritesWholeCheckpoints ? WholeCheckpoint.MemoryOf(accounts, storage.Nonces).Bytes
+            : storage.UsedAccountBytes * accounts;
         return storage.IsOnDisk || storage.Engine == StateEngine.Memory ? this : WithContainers(
             c => c with { StateCache = c.RecordCache + new ByteCount(c.Role == NodeRole.Slim ? 0 : ofNode * c.Nodes.Count / c.Processes) });
     }

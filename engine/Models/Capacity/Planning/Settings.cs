@@ -28,9 +28,8 @@ internal static class Settings
     public static Change InMemoryWithWholeCheckpoints(ExperimentDefinition scenario) =>
         design => design.WithState(StateMode.Memory, Design.CheckpointIntervalFor(scenario));
 
-    /// <summary>Whether the balances can move. Ordered nonces need whole checkpoints, and a network cannot change its nonces.</summary>
-    public static bool MayMoveBalances(ExperimentDefinition scenario) =>
-        scenario.Storage is not ({ Engine: StateEngine.Memory } or { Nonces: NonceRule.Ordered });
+    /// <summary>Whether the balances can move: without a database, they are always in memory.</summary>
+    public static bool MayMoveBalances(ExperimentDefinition scenario) => scenario.Storage.Engine != StateEngine.Memory;
 
     /// <summary>Caches of a size that depends on the design and the container.</summary>
     public static Change Caches(Func<ExperimentDefinition, Container, ByteCount> size) =>

@@ -326,7 +326,7 @@ public sealed record ProcessBudget
         experiment.Storage.IsOnDisk || container.Role == NodeRole.Slim ? 0
         : experiment.Storage.WritesWholeCheckpoints
             ? WholeCheckpoint.MemoryOf(experiment.Workload.Accounts.Count, experiment.Storage.Nonces).Bytes
-            : 2 * sizeof(long) * experiment.Workload.Accounts.Count;
+            : 2L * experiment.Storage.UsedAccountBytes * experiment.Workload.Accounts.Count;
 
     /// <summary>The entries that a validator keeps because whole checkpoints are far apart.</summary>
     private static long ReplayBytes(ExperimentDefinition experiment, Container container) =>

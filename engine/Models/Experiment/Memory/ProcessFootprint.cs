@@ -200,7 +200,7 @@ public sealed class ProcessFootprint
             return 0;
         if (_store.Touched is { } touched)
             return Math.Min(Budget.Cache.Bytes, nodes * (AccountBlockBytes(touched) + RecordBlockBytes()));
-        double balances = _store.Whole is null ? (double)sizeof(long) * accounts.Count
+        double balances = _store.Whole is null ? (double)storage.UsedAccountBytes * accounts.Count
             : WholeCheckpoint.MemoryOf(accounts.Count, storage.Nonces).Bytes;
         return (balances * nodes) + Math.Min(Budget.Cache.Bytes, nodes * RecordBlockBytes());
     }

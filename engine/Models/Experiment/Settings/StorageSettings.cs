@@ -25,9 +25,11 @@ public sealed record StorageSettings(StateEngine Engine, ByteCount DataSize, Syn
     /// <summary>Whether nodes hold accounts in memory and write all of them at <see cref="CheckpointInterval"/>.</summary>
     public bool WritesWholeCheckpoints => CheckpointInterval is not null && Engine != StateEngine.Memory && State == StateMode.Memory;
 
-    /// <summary>How the ledger tells that a transfer is sent again. <see cref="NonceRule.Ordered"/> needs
-    /// <see cref="WritesWholeCheckpoints"/>.</summary>
-    public NonceRule Nonces { get; init; }
+    /// <summary>How the ledger tells that a transfer is sent again.</summary>
+    public NonceRule Nonces { get; init; } = NonceRule.Ordered;
+
+    /// <summary>The bytes of an account that transactions read and write. See <see cref="BytesOfAccount"/>.</summary>
+    public int UsedAccountBytes => BytesOfAccount(Nonces);
 
     /// <summary>How long an archive keeps a segment after its last write; above 0. Null if it deletes nothing.</summary>
     public Duration? Retention { get; init; }
@@ -51,6 +53,9 @@ public sealed record StorageSettings(StateEngine Engine, ByteCount DataSize, Syn
     /// <summary>Bytes flushed and merged per byte of state, after compression and without the store's own log; at least 1. Null to derive
     /// it from <see cref="LeveledTree"/>.</summary>
     public double? WriteAmplification { get; init; }
+
+    /// <summary>The bytes of a balance, and with ordered nonces of the highest nonce and the marks of those below it.</summary>
+    public static int BytesOfAccount(NonceRule nonces) => sizeof(long) * (nonces == NonceRule.Ordered ? 3 : 1);
 
     /// <summary>What the stores of a process buffer before they flush. A store needs a second buffer to write to meanwhile, so a single
     /// one is split, and LevelDB always has two.</summary>

@@ -53,7 +53,7 @@ public static class DiskFootprint
         if (whole is not null && records is null)
             return files + buffer;
         double accounts = whole is not null ? 0
-            : storage.IsOnDisk ? storage.DataSize.Bytes * existing : (double)sizeof(long) * experiment.Workload.Accounts.Count;
+            : storage.IsOnDisk ? storage.DataSize.Bytes * existing : (double)storage.UsedAccountBytes * experiment.Workload.Accounts.Count;
         double levels = 1 + new LeveledTree(new ByteCount((long)(accounts + (records ?? 0))), new ByteCount(buffer)).UpperShare;
         return files + (accounts * levels * (storage.IsCompressed ? experiment.Costs.StoreCompressionRatio : 1)) + ((records ?? 0) * levels)
             + ((double)buffer * container.WriteBuffers);

@@ -40,7 +40,7 @@ public sealed record SnapshotModel(double Bytes, double BytesPerSecond, Snapshot
             return 0;
         (StorageSettings storage, Accounts accounts) = (experiment.Storage, experiment.Workload.Accounts);
         double rows = WholeCheckpoint.Of(experiment, container) is not null ? 0
-            : storage.IsOnDisk ? storage.DataSize.Bytes * accounts.Existing : (double)sizeof(long) * accounts.Count;
+            : storage.IsOnDisk ? storage.DataSize.Bytes * accounts.Existing : (double)storage.UsedAccountBytes * accounts.Count;
         return (rows * (storage.IsCompressed ? experiment.Costs.StoreCompressionRatio : 1)) + (RecordLoad.Of(experiment)?.StoredBytes ?? 0);
     }
 

@@ -58,7 +58,11 @@ internal sealed class StoreDerivation
 
     private double Compression => Storage.IsCompressed ? Costs.StoreCompressionRatio : 1;
 
-    private double Pages => StoresAccounts && !LooksUpAccounts ? Math.Ceiling((double)Accounts.Count / StoreModel.AccountsPerPage) : 0;
+    private double Pages => StoresAccounts && !LooksUpAccounts
+        ? Math.Ceiling((double)Accounts.Count / StoreModel.AccountsPerPage) * Storage.UsedAccountBytes / sizeof(long) : 0;
+
+    /// <summary>A transaction changes the page with the nonces of its signer, beside the pages with balances.</summary>
+    private int NoncePages => Storage.Nonces == NonceRule.Ordered ? 1 : 0;
 
     private double AccountBytes => LooksUpAccounts ? Storage.DataSize.Bytes * _existing : Pages * BlockBytes;
 
@@ -137,7 +141,7 @@ internal sealed class StoreDerivation
             MergeReadShare = 1 - (_buffered?.Share ?? 0),
             StateBytesPerTransaction = !StoresAccounts || (_records is not null && written == 0) ? 0
                 : LooksUpAccounts ? _experiment.StateBytesPerTransaction.Bytes
-                : Math.Max(1, Costs.StoreReadsPerTransaction * written) * BlockBytes,
+                : Math.Max(1, (Costs.StoreReadsPerTransaction * written) + NoncePages) * BlockBytes,
             LoggedPerByte = StoresAccounts ? 1 : 0,
             RecentBytes = Executes && Costs is { Node.IsStated: true, Software: null } && Storage.Nonces != NonceRule.Ordered
                 ? RecentTransfersBytes : 0,

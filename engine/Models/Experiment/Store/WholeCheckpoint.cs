@@ -69,6 +69,5 @@ public sealed record WholeCheckpoint(long Bytes, Duration Interval, int Entries)
     public double CpuNs(NodeCosts costs) => costs.Of(NodeCost.CheckpointConstant) + ((Syncs - 1) * costs.Of(NodeCost.SyncCpu))
         + (Bytes * (costs.Of(NodeCost.CheckpointCopyPerByte) + costs.Of(NodeCost.WritePerByte)));
 
-    /// <summary>A balance, and with ordered nonces the highest nonce and the marks of those below it.</summary>
-    private static long BytesOf(long accounts, NonceRule nonces) => accounts * sizeof(long) * (nonces == NonceRule.Ordered ? 3 : 1);
+    private static long BytesOf(long accounts, NonceRule nonces) => accounts * StorageSettings.BytesOfAccount(nonces);
 }

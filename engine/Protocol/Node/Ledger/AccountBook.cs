@@ -10,11 +10,8 @@ namespace Aurigraph.Node.Ledger;
 /// transfer that its payer cannot afford, or that refers to an unknown account, has no effect. Keeps a hash over all balances up to date,
 /// and tracks changes since the last checkpoint by page. Also holds the nonces of payers, if they are ordered. Not
 /// thread-safe, except for <see cref="Freeze"/>.</summary>
-public sealed class AccountBook : IBalanceAccess
+public sealed class AccountBook : IBalanceAccess, INonceBook
 {
-    /// <summary>Number of balances in a page.</summary>
-    public const int PageSize = 512;
-
     private const int FetchedAtOnce = 128;
 
     private readonly FreezableWords _words;
@@ -34,7 +31,8 @@ public sealed class AccountBook : IBalanceAccess
         Settings = settings;
         _words = new FreezableWords(new long[settings.Words]);
         Balances.Fill(settings.InitialBalance);
-        _changed = new bool[(settings.Count + PageSize - 1) / PageSize];
+        Pages = new AccountPages(settings);
+        _changed = new bool[Pages.Count];
     }
 
     /// <summary>Number of accounts and initial balance.</summary>
@@ -43,8 +41,8 @@ public sealed class AccountBook : IBalanceAccess
     /// <summary>The numbers that have changed since the last checkpoint; null if only pages are tracked.</summary>
     internal ChangedWords? Changed { get; init; }
 
-    /// <summary>Number of pages; the last one may be shorter.</summary>
-    public int PageCount => _changed.Length;
+    /// <summary>How balances and nonces are divided into pages.</summary>
+    public AccountPages Pages { get; }
 
     /// <summary>The <see cref="BalanceHash"/> of all balances. 0 if every account has its initial balance.</summary>
     public ulong Hash { get; private set; }
@@ -77,13 +75,9 @@ public sealed class AccountBook : IBalanceAccess
     /// <param name="account">The account number, from 0.</param>
     public long Balance(long account) => Balances[checked((int)account)];
 
-    /// <summary>Returns the balance and the highest nonce of an account, also while the book is frozen.</summary>
-    internal (long Balance, ulong? LastNonce) Read(long account)
-    {
-        long at = Settings.Count + (2 * account);
-        bool hasPaid = Settings.HasNonces && _words[at + 1] != 0;
-        return (_words[account], hasPaid ? (ulong)_words[at] : null);
-    }
+    /// <summary>Returns an account, also while the book is frozen.</summary>
+    public AccountValue Read(long account) =>
+        new(_words[account], Settings.HasNonces ? WindowAt(Settings.Count + (2 * account)) : default);
 
     /// <summary>Checks the nonce of a transfer that is about to be executed, and marks it as used if it is new. Only with
     /// <see cref="AccountSettings.HasNonces"/>. The nonce of an unknown payer is always new: such a transfer has no effect.</summary>
@@ -92,13 +86,13 @@ public sealed class AccountBook : IBalanceAccess
         if ((ulong)transfer.From >= (ulong)Settings.Count)
             return NonceStatus.New;
         long at = Settings.Count + (2 * transfer.From);
-        var window = new NonceWindow((ulong)_words[at], (ulong)_words[at + 1]);
+        NonceWindow window = WindowAt(at);
         NonceStatus status = window.StatusOf(transfer.Nonce);
         if (status != NonceStatus.New)
             return status;
         window = window.With(transfer.Nonce);
         (_words[at], _words[at + 1]) = ((long)window.Highest, (long)window.Marks);
-        Changed?.Add(at);
+        NoteChange(at);
         Changed?.Add(at + 1);
         return status;
     }
@@ -190,24 +184,24 @@ public sealed class AccountBook : IBalanceAccess
         return new AccountChanges(pages);
     }
 
-    /// <summary>Returns the balances of a page.</summary>
+    /// <summary>Returns the numbers of a page.</summary>
     /// <param name="page">The page number, from 0.</param>
-    public ReadOnlySpan<long> Page(int page) => Balances.Slice(page * PageSize, Math.Min(PageSize, Balances.Length - (page * PageSize)));
+    public ReadOnlySpan<long> Page(int page) => _words.Current.Slice((int)Pages.StartOf(page), Pages.LengthOf(page));
 
-    /// <summary>Replaces the balances of a page with stored ones.</summary>
+    /// <summary>Replaces the numbers of a page with stored ones.</summary>
     /// <param name="page">The page number, from 0.</param>
-    /// <param name="bytes">The balances, little-endian. The length must match the page.</param>
+    /// <param name="bytes">The numbers, little-endian. The length must match the page.</param>
     /// <exception cref="ArgumentException">The page does not exist or has another length.</exception>
     public void LoadPage(int page, ReadOnlySpan<byte> bytes)
     {
-        if ((uint)page >= (uint)PageCount || bytes.Length != Page(page).Length * sizeof(long))
+        if (bytes.IsEmpty || bytes.Length != Pages.LengthOf(page) * sizeof(long))
             throw new ArgumentException(
-                $"Page {page} with {bytes.Length} bytes does not fit {Settings.Count} accounts in {PageCount} pages.", nameof(page));
-        Load((long)page * PageSize, MemoryMarshal.Cast<byte, long>(bytes));
+                $"Page {page} with {bytes.Length} bytes does not fit {Settings.Count} accounts in {Pages.Count} pages.", nameof(page));
+        Load(Pages.StartOf(page), MemoryMarshal.Cast<byte, long>(bytes));
     }
 
-    /// <summary>Calls <see cref="UseNonce"/> for each transfer in order, and stores the results.</summary>
-    internal void UseNonces(ReadOnlySpan<Transfer> transfers, Span<NonceStatus> statuses)
+    /// <inheritdoc/>
+    void INonceBook.UseNonces(ReadOnlySpan<Transfer> transfers, Span<NonceStatus> statuses)
     {
         for (int i = 0; i < transfers.Length; i++)
         {
@@ -248,8 +242,15 @@ public sealed class AccountBook : IBalanceAccess
     {
         Hash = Hash - Fingerprint(account, _words[account]) + Fingerprint(account, balance);
         _words[account] = balance;
-        Changed?.Add(account);
-        int page = (int)(account / PageSize);
+        NoteChange(account);
+    }
+
+    private NonceWindow WindowAt(long word) => new((ulong)_words[word], (ulong)_words[word + 1]);
+
+    private void NoteChange(long word)
+    {
+        Changed?.Add(word);
+        int page = Pages.Containing(word);
         if (_changed[page])
             return;
         _changed[page] = true;

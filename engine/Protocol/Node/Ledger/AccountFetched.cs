@@ -6,20 +6,22 @@ namespace Aurigraph.Node.Ledger;
 /// </summary>
 internal sealed class AccountFetched
 {
-    private readonly long?[] _held;
+    private readonly AccountValue?[] _held;
+    private readonly int _width;
     private readonly LogIndex _applied;
 
     /// <summary>Takes the balances that the ledger holds in memory, because they may be newer than those on disk.</summary>
     /// <param name="request">Who asked.</param>
     /// <param name="source">The balances that ask the store.</param>
     /// <param name="applied">The last applied entry.</param>
-    /// <param name="find">Returns the balance of an account; null if it is not in memory.</param>
-    public AccountFetched(ReadAccount request, ILedgerBalances source, LogIndex applied, Func<long, long?> find)
+    /// <param name="find">Returns an account; null if it is not in memory.</param>
+    /// <param name="width">The <see cref="AccountSettings.Width"/>.</param>
+    public AccountFetched(ReadAccount request, ILedgerBalances source, LogIndex applied, Func<long, AccountValue?> find, int width)
     {
-        (Request, Source, _applied) = (request, source, applied);
+        (Request, Source, _applied, _width) = (request, source, applied, width);
         _held = [.. request.Accounts.Select(find)];
         Missing = [.. request.Accounts.Where((_, i) => _held[i] is null).Distinct().Order()];
-        Balances = new long[Missing.Length];
+        Balances = new long[width * Missing.Length];
     }
 
     /// <summary>Who asked.</summary>
@@ -31,10 +33,13 @@ internal sealed class AccountFetched
     /// <summary>The accounts to read from the store, in ascending order and without duplicates.</summary>
     public long[] Missing { get; }
 
-    /// <summary>Receives their balances.</summary>
+    /// <summary>Receives the numbers of each of them.</summary>
     public long[] Balances { get; }
 
     /// <summary>The answer, once the store has read the missing accounts.</summary>
     public AccountReading[] Readings() => [.. Request.Accounts.Select((account, i) =>
-        new AccountReading(_held[i] ?? Balances[Array.BinarySearch(Missing, account)], LastNonce: null, _applied))];
+    {
+        AccountValue found = _held[i] ?? AccountValue.Of(Balances.AsSpan(_width * Array.BinarySearch(Missing, account), _width));
+        return new AccountReading(found.Balance, found.LastNonce, _applied);
+    })];
 }

@@ -18,9 +18,13 @@ public sealed record AccountSettings(long Count, long InitialBalance)
     /// <summary>What all balances must add up to; null if they need not keep their total, or if it is not known.</summary>
     public Int128? ExpectedTotal => KeepsTotal ? ((Int128)InitialBalance * Count) + SetUpGain : null;
 
-    /// <summary>How many numbers of eight bytes all accounts have in a snapshot or a whole checkpoint: first all balances, then the
-    /// highest nonce and the marks of each window.</summary>
-    public long Words => HasNonces ? 3 * Count : Count;
+    /// <summary>How many numbers of eight bytes an account has: its balance, and with nonces the highest one and the marks of its window.
+    /// </summary>
+    public int Width => HasNonces ? 3 : 1;
+
+    /// <summary>How many numbers all accounts have. A node that holds them in memory has all balances first, and then the windows. A node
+    /// that looks them up has the numbers of each account together. Snapshots have the order of their nodes.</summary>
+    public long Words => Width * Count;
 
     /// <summary>Whether stored accounts are these, whatever either side knows about their total.</summary>
     public bool Matches(AccountSettings stored) => this == stored with { KeepsTotal = KeepsTotal, SetUpGain = SetUpGain };

@@ -6,7 +6,8 @@ namespace Aurigraph.Node.Ledger;
 /// <summary>A look-up of the accounts that some batches refer to and the ledger does not hold in memory.</summary>
 /// <param name="serial">Serial number of the look-up, from 1.</param>
 /// <param name="accounts">The account numbers in ascending order, without duplicates.</param>
-internal sealed class BalanceLookup(long serial, long[] accounts)
+/// <param name="width">The <see cref="AccountSettings.Width"/>.</param>
+internal sealed class BalanceLookup(long serial, long[] accounts, int width = 1)
 {
     /// <summary>Serial number of the look-up, from 1.</summary>
     public long Serial { get; } = serial;
@@ -14,8 +15,8 @@ internal sealed class BalanceLookup(long serial, long[] accounts)
     /// <summary>The account numbers in ascending order, without duplicates.</summary>
     public ReadOnlyMemory<long> Accounts { get; } = accounts;
 
-    /// <summary>The balances, in the same order. Valid once the store has answered.</summary>
-    public Memory<long> Balances { get; } = new long[accounts.Length];
+    /// <summary>The numbers of each account, in the same order. Valid once the store has answered.</summary>
+    public Memory<long> Balances { get; } = new long[width * accounts.Length];
 
     /// <summary>Returns the existing accounts that transactions refer to, in ascending order and without duplicates.</summary>
     /// <param name="batches">The concatenated transactions of each batch.</param>
@@ -33,10 +34,11 @@ internal sealed class BalanceLookup(long serial, long[] accounts)
             while (transfers.TryRead(out Transfer transfer))
             {
                 hasCalls |= Call.IsMarked(transfer);
-                if (Call.IsMarked(transfer))
-                    continue;
-                Name(transfer.From);
-                Name(transfer.To);
+                // A call uses a nonce of its signer even if it is malformed, or does not name that account.
+                if (!Call.IsMarked(transfer) || settings.HasNonces)
+                    Name(transfer.From);
+                if (!Call.IsMarked(transfer))
+                    Name(transfer.To);
             }
             if (hasCalls)
                 NameCalls(content.Span);

@@ -30,6 +30,8 @@ internal sealed class BalancesInMemory(NodeId self, AccountBook accounts, IState
     /// <inheritdoc/>
     public void Apply(Execution execution)
     {
+        if (accounts.Settings.HasNonces)
+            execution.SkipUsedNonces(accounts);
         if (execution.Executor is { } executor)
             executor.Run(execution, accounts);
         else if (execution.Repeated == 0)
@@ -41,8 +43,8 @@ internal sealed class BalancesInMemory(NodeId self, AccountBook accounts, IState
     /// <inheritdoc/>
     public void Read(ReadAccount request, LogIndex applied) => request.Answer(Array.ConvertAll(request.Accounts, account =>
     {
-        (long balance, ulong? lastNonce) = accounts.Read(account);
-        return new AccountReading(balance, lastNonce, applied);
+        AccountValue found = accounts.Read(account);
+        return new AccountReading(found.Balance, found.LastNonce, applied);
     }));
 
     /// <inheritdoc/>

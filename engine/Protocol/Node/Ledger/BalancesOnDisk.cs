@@ -39,7 +39,8 @@ internal sealed class BalancesOnDisk(NodeSettings settings, IBalanceStore store,
             if (next.Entry.Payload is BatchPayload { Body: { } body })
                 batches.Add(body.Payload.Content);
         }
-        var lookup = new BalanceLookup(++_begun, BalanceLookup.AccountsIn(batches, _size, settings.Accounts!, _working.Holds));
+        long[] named = BalanceLookup.AccountsIn(batches, _size, settings.Accounts!, _working.Holds);
+        var lookup = new BalanceLookup(++_begun, named, settings.Accounts!.Width);
         _lookups.Enqueue((group.Last, lookup));
         if (lookup.Accounts.IsEmpty || store.TryReadCached(lookup.Accounts.Span, lookup.Balances.Span))
             return true;
@@ -54,6 +55,8 @@ internal sealed class BalancesOnDisk(NodeSettings settings, IBalanceStore store,
         if (_taken != lookup.Serial)
             _working.Take(lookup);
         _taken = lookup.Serial;
+        if (settings.Accounts!.HasNonces)
+            execution.SkipUsedNonces(_working);
         if (execution.Executor is { } executor)
             executor.Run(execution, _working);
         else
@@ -63,7 +66,7 @@ internal sealed class BalancesOnDisk(NodeSettings settings, IBalanceStore store,
     /// <inheritdoc/>
     public void Read(ReadAccount request, LogIndex applied)
     {
-        var fetched = new AccountFetched(request, this, applied, _working.Find);
+        var fetched = new AccountFetched(request, this, applied, _working.Find, settings.Accounts!.Width);
         if (fetched.Missing.Length == 0)
             request.Answer(fetched.Readings());
         else

@@ -101,7 +101,7 @@ internal sealed class Execution(BatchBody body, int size, BatchHeads? heads = nu
     public void SkipRepeated(RecentTransfers recent) => Skip(recent, null);
 
     /// <summary>Leaves out transactions whose nonce is not new for their payer, and marks the nonces of the others as used.</summary>
-    public void SkipUsedNonces(AccountBook accounts)
+    public void SkipUsedNonces(INonceBook accounts)
     {
         var statuses = new NonceStatus[Count];
         accounts.UseNonces(Heads.All, statuses);

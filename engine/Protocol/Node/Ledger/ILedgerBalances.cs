@@ -19,7 +19,8 @@ internal interface ILedgerBalances
     /// <returns>Whether the balances are available now. If not, the ledger receives the group once they are.</returns>
     bool Fetch(ReadOnlySpan<BacklogEntry> entries, LookupGroup group);
 
-    /// <summary>Executes the transfers of the next batch. Its balances must be available.</summary>
+    /// <summary>Executes the transfers of the next batch. Its balances must be available. Ordered nonces are part of the accounts, so this
+    /// also leaves out the transfers whose nonces are not new.</summary>
     void Apply(Execution execution);
 
     /// <summary>Answers a request at once, or has an <see cref="AccountFetched"/> sent to the ledger.</summary>

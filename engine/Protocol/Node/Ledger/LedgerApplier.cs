@@ -357,11 +357,8 @@ internal sealed partial class LedgerApplier(NodeSettings settings, NodePorts por
         return execution;
     }
 
-    /// <summary>Nonces are part of the accounts, so they change where the balances do: perhaps on another thread.</summary>
     private static void ApplyTo(ILedgerBalances balances, OutcomeFinder? outcomes, Execution execution)
     {
-        if (balances is BalancesInMemory { Accounts: { Settings.HasNonces: true } accounts })
-            execution.SkipUsedNonces(accounts);
         balances.Apply(execution);
         execution.Results = outcomes?.Follow(execution) ?? [];
         execution.FindDeployments();

@@ -41,7 +41,7 @@ public static class LedgerStateCodec
     {
         var writer = new Writer();
         Write(writer, state);
-        for (int page = 0; page < accounts.PageCount; page++)
+        for (int page = 0; page < accounts.Pages.Count; page++)
             writer.Bytes(MemoryMarshal.AsBytes(accounts.Page(page)));
         return writer.ToArray();
     }
@@ -64,11 +64,11 @@ public static class LedgerStateCodec
     {
         LedgerState state = Read(bytes, out int at);
         var accounts = new AccountBook(settings);
-        if (bytes.Length - at != settings.Count * sizeof(long))
+        if (bytes.Length - at != settings.Words * sizeof(long))
             throw new FormatException(
                 $"A snapshot has {bytes.Length - at} bytes of balances, "
-                + $"but {settings.Count} accounts need {settings.Count * sizeof(long)}.");
-        for (int page = 0; page < accounts.PageCount; page++)
+                + $"but {settings.Count} accounts need {settings.Words * sizeof(long)}.");
+        for (int page = 0; page < accounts.Pages.Count; page++)
         {
             int length = accounts.Page(page).Length * sizeof(long);
             accounts.LoadPage(page, bytes.Slice(at, length));

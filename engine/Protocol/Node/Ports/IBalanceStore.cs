@@ -4,7 +4,7 @@ using Aurigraph.Node.Ledger;
 namespace Aurigraph.Node.Ports;
 
 /// <summary>Account balances on disk, for a state larger than memory. No call blocks on the disk; results arrive as messages.
-/// An account that was never written holds the initial balance.</summary>
+/// An account that was never written holds the initial balance, and has used no nonce.</summary>
 public interface IBalanceStore : IAccountStaging
 {
     /// <summary>Hash over all balances of the last durable state, computed like <see cref="AccountBook.Hash"/>. Changes when a
@@ -14,7 +14,8 @@ public interface IBalanceStore : IAccountStaging
     /// <summary>Reads the balances of accounts. Sends <paramref name="completion"/> when done. The result includes every checkpoint that
     /// completed before the call, and possibly later ones.</summary>
     /// <param name="accounts">Account numbers in ascending order, without duplicates.</param>
-    /// <param name="balances">Receives the balances in the same order. The caller must not touch it before the completion.</param>
+    /// <param name="balances">Receives the <see cref="AccountSettings.Width"/> numbers of each account, in the same order. The caller must
+    /// not touch it before the completion.</param>
     /// <param name="replyTo">Receives the completion.</param>
     /// <param name="completion">The message to send.</param>
     /// <param name="batches">How many batches name these accounts; at least 1.</param>

@@ -30,7 +30,7 @@ internal sealed class CheckpointPerAccountProbe : IFactProbe
     public string Source =>
         $"measured: CPU time of a durable checkpoint in RocksDB after {Transfers} transfers between " +
         $"{SampleAccounts.Count / 1_000_000}M accounts, divided by 2 accounts per transfer; checkpoints write whole pages of " +
-        $"{AccountBook.PageSize} balances, so with fewer changes each costs more; without compaction";
+        $"{AccountPages.Size} balances, so with fewer changes each costs more; without compaction";
 
     /// <inheritdoc/>
     public double Substitute => 0.1;

@@ -193,7 +193,7 @@ internal sealed class DrawnSettings(Swarm swarm, Outline outline)
 
     private void Storage()
     {
-        bool isWhole = AreNoncesOrdered || outline.Has(Feature.WholeCheckpoints);
+        bool isWhole = outline.Has(Feature.WholeCheckpoints);
         if (!outline.Has(Feature.BalancesOnDisk))
             swarm.Always("storage.state", "memory");
         // Frequent checkpoints let the log reuse files that it has only just given up.

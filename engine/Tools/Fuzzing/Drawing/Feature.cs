@@ -34,10 +34,10 @@ internal enum Feature
     /// <summary>Clients repeat transactions, reuse nonces, forge signatures and deploy contracts.</summary>
     IrregularTransactions,
 
-    /// <summary>Nonces are ordered, which implies whole checkpoints.</summary>
+    /// <summary>Nonces are ordered, as in every new ledger.</summary>
     OrderedNonces,
 
-    /// <summary>Balances are in memory, with whole checkpoints and without ordered nonces.</summary>
+    /// <summary>Balances are in memory, with whole checkpoints.</summary>
     WholeCheckpoints,
 
     /// <summary>Balances are looked up on disk.</summary>

@@ -23,7 +23,6 @@ internal static class FeatureRules
         (Calm, [Storm, Outage, Lag, Flapping, MemberChanges]),
 
         // These are values of one setting.
-        (OrderedNonces, [WholeCheckpoints, BalancesOnDisk]),
         (WholeCheckpoints, [BalancesOnDisk]),
         (ValidatorsAdmit, [SlimNodesAdmit]),
 
@@ -42,10 +41,10 @@ internal static class FeatureRules
         Straggler or Flapping or Queries or SlimNodesAdmit => 0.04,
         Calm => 0.08,
         CutsWhileWriting or Outage or Supermajority or Relays or DamagedBodies => 0.15,
-        OlderVersion or WholeCheckpoints or ValidatorsAdmit or MemberChanges => 0.2,
-        Founding or OrderedNonces or LeaderBodies or Storm or CrowdedBatches or Calls or MixRecords or OwnApplication => 0.3,
+        OlderVersion or ValidatorsAdmit or MemberChanges => 0.2,
+        Founding or WholeCheckpoints or LeaderBodies or Storm or CrowdedBatches or Calls or MixRecords or OwnApplication => 0.3,
         Lag or WrongDates or FullSize or Operations or Repairs => 0.4,
-        Archives or DiskFaults or BalancesOnDisk or ShortLog or Records => 0.55,
+        Archives or OrderedNonces or DiskFaults or BalancesOnDisk or ShortLog or Records => 0.55,
         Retention or SmallConstants or IrregularTransactions => 0.75,
         FullDetail => 0.88,
         _ => throw new ArgumentOutOfRangeException(nameof(feature), feature, "This feature has no chance yet."),

@@ -18,7 +18,7 @@ namespace Aurigraph.Studies.Capacity;
 internal sealed class RecommendedDesign(CapacitySettings settings, IJobRunner jobs, ProbeCounter tally)
 {
     private static readonly string[] NewNetwork =
-        ["workload.client.protocol=grpc-batch", "storage.state=memory", "storage.checkpointInterval=5s", "storage.nonces=ordered"];
+        ["workload.client.protocol=grpc-batch", "storage.state=memory", "storage.checkpointInterval=5s"];
 
     /// <summary>Searches a design for the planned load of a scenario.</summary>
     /// <param name="subject">The scenario; its planned load is above 0.</param>
@@ -59,7 +59,7 @@ internal sealed class RecommendedDesign(CapacitySettings settings, IJobRunner jo
         [
             ("costs", e => e.Costs.Name), ("workload.client.protocol", e => e.Workload.Protocol.Name()),
             ("storage.state", e => e.Storage.State), ("storage.checkpointInterval", e => e.Storage.CheckpointInterval),
-            ("storage.nonces", e => e.Storage.Nonces), ("storage.retention", e => e.Storage.Retention),
+            ("storage.retention", e => e.Storage.Retention),
         ];
         static string Text(object? value) => value?.ToString()?.ToLowerInvariant() ?? "none";
         return [.. keys.Select(key => new PlanChange(key.Path, Text(key.Value(stated)), Text(key.Value(completed))))
@@ -67,7 +67,7 @@ internal sealed class RecommendedDesign(CapacitySettings settings, IJobRunner jo
     }
 
     /// <summary>Completes a scenario for an order. Without a retention, the price would be that of an archive which nobody asked for. A
-    /// scenario without a public protocol describes no network that has clients, so it gets the clients and nonces of a new one.</summary>
+    /// scenario without a public protocol describes no network that has clients, so it gets the clients and state of a new one.</summary>
     private LoadedScenario ForOrder(LoadedScenario scenario)
     {
         ExperimentDefinition stated = scenario.Experiment;

@@ -1,3 +1,4 @@
+using Aurigraph.Experiment;
 using Aurigraph.Live.Logging;
 using Aurigraph.Live.Network.Agreement;
 using Aurigraph.Live.Nodes;
@@ -39,6 +40,9 @@ public sealed record NodeProcess
     /// <summary>The log. It also says why a node does not start, or stops by itself.</summary>
     public required ILoggerFactory Logs { get; init; }
 
+    /// <summary>The folder of a node in a process that runs some number of nodes.</summary>
+    public static string FolderOf(string folder, NodeId id, int nodes) => nodes == 1 ? folder : Path.Combine(folder, id.ToString());
+
     /// <summary>Runs all nodes. If one of them cannot continue, all stop. See <see cref="NodeHost.StartAsync"/> for the errors.</summary>
     /// <param name="up">Called when all nodes are up.</param>
     /// <param name="cancellation">Stops the nodes.</param>
@@ -51,6 +55,8 @@ public sealed record NodeProcess
             Logs.For(Nodes).Warn(
                 $"The scenario's network is emulated, but only the nodes of this process share its bandwidths. {NetworkNotes.Limits}");
         }
+        if (Scenario.Experiment.Storage.Nonces == NonceRule.Any)
+            Logs.For(Nodes).Warn("The ledger has `storage.nonces: any`, so a transfer that is sent again can be paid again.");
         var broken = new TaskCompletionSource<Exception>(TaskCreationOptions.RunContinuationsAsynchronously);
         await using var host = new NodeHost(Options() with { Broken = (_, cause) => broken.TrySetResult(cause) });
         foreach (NodeId node in Nodes)
@@ -77,8 +83,8 @@ public sealed record NodeProcess
         Experiment = Parent is null ? Scenario.Experiment with { Faults = [] } : Scenario.Experiment,
         Digest = NetworkTerms.DigestOf(Scenario.Experiment),
         Nodes = Nodes,
-        DataFolder = node => FolderOf(DataFolder, node),
-        JournalFolder = JournalFolder is { } journals ? node => FolderOf(journals, node) : null,
+        DataFolder = node => FolderOf(DataFolder, node, Nodes.Count),
+        JournalFolder = JournalFolder is { } journals ? node => FolderOf(journals, node, Nodes.Count) : null,
         JournalsMessages = JournalsMessages,
         TakesFaults = Parent is not null,
         // The processes of a live run read the scenario from the run's own folder.
@@ -88,8 +94,6 @@ public sealed record NodeProcess
         OtlpEndpoint = OtlpEndpoint,
         Logs = Logs,
     };
-
-    private string FolderOf(string folder, NodeId id) => Nodes.Count == 1 ? folder : Path.Combine(folder, id.ToString());
 
     private bool ObeyAll(NodeHost host, string line)
     {

@@ -10,6 +10,9 @@ public static class LiveSupport
 {
     private const long MaxAccounts = 100_000_000;
 
+    /// <summary>Without whole checkpoints, a node that holds its accounts in memory also receives their snapshot there.</summary>
+    private const long SnapshotBytesMax = 1_000_000_000;
+
     /// <summary>Returns an error for each kind of container that cannot run within its memory limit.</summary>
     public static IEnumerable<string> MemoryShortages(ExperimentDefinition experiment) => experiment.Deployment.Containers
         .DistinctBy(c => (c.Role, c.Nodes.Count, c.Memory, c.FixedMemory))
@@ -27,7 +30,7 @@ public static class LiveSupport
             yield return "live.emulateHardware: containers cannot be limited when all nodes run in one process; remove --in-process";
         if (experiment.Live.HardwareSlowdown > EmulatedCores.SlowdownMax)
             yield return $"live.slowdown: the kernel cannot slow a core more than {EmulatedCores.SlowdownMax} times; use a smaller factor";
-        foreach (string error in OfNodes(experiment).Concat(LiveFaultSupport.Unsupported(experiment, inProcess)))
+        foreach (string error in OfNodes(experiment).Concat(OfPayers(experiment)).Concat(LiveFaultSupport.Unsupported(experiment, inProcess)))
             yield return error;
     }
 
@@ -40,6 +43,10 @@ public static class LiveSupport
         if (experiment.Workload.Accounts.Count > MaxAccounts)
             yield return $"workload.accounts.count: {experiment.Workload.Accounts.Count} balances do not fit into the memory and " +
                 $"snapshots of a node; live runs support at most {MaxAccounts}";
+        else if (experiment.Storage is { State: StateMode.Memory, Engine: not StateEngine.Memory, WritesWholeCheckpoints: false } storage
+            && experiment.Workload.Accounts.Count * storage.UsedAccountBytes > SnapshotBytesMax)
+            yield return $"storage.state: a node cannot receive a snapshot of over {SnapshotBytesMax / storage.UsedAccountBytes} accounts "
+                + "in memory; set `storage.checkpointInterval`, for example to 30s, or use `disk`";
         if (experiment.Workload.UsesTls && experiment.Live.Certificates is null)
             yield return "workload.client.tls: nodes need a certificate for that; set `live.certificates`, or remove the key";
         if (!experiment.Consensus.Protocol.ToleratesFailures && experiment.FirstMembers.Skip(1).Any())
@@ -64,5 +71,13 @@ public static class LiveSupport
     {
         if (experiment.Workload.Operations is not null)
             yield return "workload.operations: their history must begin with an empty store; use `none`, or `run --live`";
+    }
+
+    /// <summary>Returns an error if the load driver cannot give each admitting node payers of its own, which ordered nonces need.</summary>
+    private static IEnumerable<string> OfPayers(ExperimentDefinition experiment)
+    {
+        int lanes = experiment.Deployment.Nodes(experiment.Workload.SubmitTo).Count();
+        if (experiment.Storage.Nonces == NonceRule.Ordered && experiment.Workload.Accounts.Count < lanes)
+            yield return $"workload.accounts.count: the load driver gives each admitting node payers of its own; use at least {lanes}";
     }
 }

@@ -8,4 +8,7 @@ public sealed class ConnectionException : Exception
 
     /// <summary>Kind of refusal.</summary>
     public RefusalKind Kind { get; }
+
+    /// <summary>The digest of the terms that the other side has stated in its refusal; empty if it gave none.</summary>
+    internal ReadOnlyMemory<byte> Terms { get; init; }
 }

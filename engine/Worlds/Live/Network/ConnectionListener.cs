@@ -108,7 +108,8 @@ internal sealed class ConnectionListener(SocketNetwork network, SocketNetworkOpt
         }
         catch (ConnectionException refused)
         {
-            _refusals.Add(remote, refused.Kind, refused.Message);
+            if (refused.Kind != RefusalKind.Inquiry)
+                _refusals.Add(remote, refused.Kind, refused.Message);
         }
         catch (Exception ending) when (ending is SocketException or IOException or ObjectDisposedException or OperationCanceledException)
         {
@@ -204,6 +205,8 @@ internal sealed class ConnectionListener(SocketNetwork network, SocketNetworkOpt
             return (RefusalKind.Certificate, $"the certificate of {who} is not accepted: {error}");
         if (greeting.Cluster != options.Cluster)
             return (RefusalKind.Cluster, $"{who} belongs to cluster '{greeting.Cluster}'; expected '{options.Cluster}'");
+        if (greeting.Kind == ConnectionKind.Client && !greeting.Digest.Span.ContainsAnyExcept((byte)0))
+            return (RefusalKind.Inquiry, "");
         if (VersionsFor(greeting) is var versions && versions.SharedWith(greeting.Versions) is null)
             return (RefusalKind.Version, $"{who} {versions.Against(greeting.Versions)}");
         if (!greeting.Digest.Span.SequenceEqual(options.ScenarioDigest.Span))

@@ -77,7 +77,12 @@ internal static class Dialer
         byte[] received = await Handshake.ReceiveAsync(transport).ConfigureAwait(false);
         GreetingAnswer answer = Handshake.ReadAnswer(received);
         if (answer.Outcome != RefusalKind.None)
-            throw new ConnectionException(answer.Outcome, TextOf(address, greeting, answer) + Handshake.ReleaseNote(answer.Release));
+        {
+            throw new ConnectionException(answer.Outcome, TextOf(address, greeting, answer) + Handshake.ReleaseNote(answer.Release))
+            {
+                Terms = answer.Digest,
+            };
+        }
         proof = await Handshake.ReceiveAsync(transport).ConfigureAwait(false);
         return secret.IsProven(proof, ProvingSide.Listening, sent, challenge, received)
             ? answer

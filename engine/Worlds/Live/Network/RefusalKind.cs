@@ -33,6 +33,9 @@ public enum RefusalKind
     /// <summary>The other side names a node that the network does not have.</summary>
     UnknownNode = 9,
 
+    /// <summary>The other side only wanted to learn the terms of the network, which the answer has.</summary>
+    Inquiry = 10,
+
     /// <summary>The data makes no sense, for example because it belongs to another protocol.</summary>
     Garbage = 16,
 

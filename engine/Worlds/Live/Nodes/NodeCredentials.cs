@@ -69,7 +69,7 @@ internal sealed class NodeCredentials : IDisposable
 
     /// <summary>To check a certificate, the runtime looks for lists in the user's home, and throws if there is none. The dynamic user of
     /// a systemd unit has none. A node needs no such list, so any folder serves.</summary>
-    private static void NameHome()
+    public static void NameHome()
     {
         if (OperatingSystem.IsWindows() || !string.IsNullOrEmpty(Environment.GetEnvironmentVariable("HOME")))
             return;

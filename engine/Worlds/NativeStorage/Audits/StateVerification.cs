@@ -1,4 +1,3 @@
-using System.Runtime.InteropServices;
 using Aurigraph.Experiment;
 using Aurigraph.Node.Ledger;
 using Aurigraph.Node.Records;
@@ -117,16 +116,9 @@ internal static class StateVerification
     private static string? ReadPages(IKeyValueReader database, string folder, AccountSettings accounts)
     {
         BalanceSum? sum = null;
-        database.Visit(PageKey.First, PageKey.End, (key, value) =>
-        {
-            long first = (long)PageKey.PageOf(key) * AccountBook.PageSize;
-            ReadOnlySpan<long> balances = MemoryMarshal.Cast<byte, long>(value);
-            if (balances.Length != Math.Min(AccountBook.PageSize, accounts.Count - first))
-                throw new StorageException(
-                    folder, $"the stored balances do not match {accounts.Count} accounts", "Use the scenario that the node ran with");
-            (sum ??= new BalanceSum(accounts)).Add(first, balances);
-            return true;
-        });
+        if (!StoredPages.TryVisit(database, accounts, (first, words) => (sum ??= new BalanceSum(accounts)).Add(first, words)))
+            throw new StorageException(
+                folder, $"the stored balances do not match {accounts.Count} accounts", "Use the scenario that the node ran with");
         return sum?.Checked(folder);
     }
 

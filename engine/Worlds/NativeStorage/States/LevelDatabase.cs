@@ -1,5 +1,5 @@
-using System.Buffers.Binary;
 using System.Runtime.InteropServices;
+using Aurigraph.Node.Ledger;
 using Aurigraph.Storage.Audits;
 using Aurigraph.Storage.Segments;
 using Microsoft.Win32.SafeHandles;
@@ -73,12 +73,13 @@ internal sealed class LevelDatabase : IKeyValueDatabase
     /// <inheritdoc/>
     public unsafe LookupCost ReadNumbers(ReadOnlySpan<byte> keys, int keySize, Span<long> numbers, long absent)
     {
-        for (int i = 0; i < numbers.Length; i++)
+        int count = keys.Length / keySize, width = numbers.Length / Math.Max(1, count);
+        for (int i = 0; i < count; i++)
         {
             nint value = LevelDbLibrary.Get(
-                _database, _read, keys.Slice(i * keySize, keySize), (nuint)keySize, out nuint _, out nint error);
+                _database, _read, keys.Slice(i * keySize, keySize), (nuint)keySize, out nuint length, out nint error);
             Check(error);
-            numbers[i] = value == 0 ? absent : BinaryPrimitives.ReadInt64LittleEndian(new ReadOnlySpan<byte>((void*)value, sizeof(long)));
+            AccountRow.Read(value == 0 ? [] : new((void*)value, checked((int)length)), numbers.Slice(i * width, width), absent);
             if (value != 0)
                 LevelDbLibrary.Free(value);
         }
@@ -94,9 +95,9 @@ internal sealed class LevelDatabase : IKeyValueDatabase
     /// <inheritdoc/>
     public void Load(InitialRows rows)
     {
-        var writer = new RowWriter(this, rows.RowSize);
+        var writer = new RowWriter(this, rows.RowSize, rows.Width);
         for (long account = 0; account < rows.Count; account++)
-            writer.Put(0, account, rows.Balance);
+            writer.Put(0, account, new AccountValue(rows.Balance));
         Commit(isSynced: false);
     }
 

@@ -66,7 +66,8 @@ internal sealed class RocksDatabase : IKeyValueDatabase
     public LookupCost ReadValues(ReadOnlySpan<byte[]> keys, Span<byte[]?> values) => _reads.ReadValues(keys, values);
 
     /// <inheritdoc/>
-    public long? ReadCachedNumber(ReadOnlySpan<byte> key, long absent) => _reads.ReadCachedNumber(key, absent);
+    public bool TryReadCachedNumbers(ReadOnlySpan<byte> key, Span<long> numbers, long absent) =>
+        _reads.TryReadCachedNumbers(key, numbers, absent);
 
     /// <inheritdoc/>
     public double StoredShare(ReadOnlySpan<byte> sample) => _isCompressed ? CompressionBound.ShareOf(sample) : 1;

@@ -1,5 +1,4 @@
 using System.Buffers;
-using System.Buffers.Binary;
 using System.Globalization;
 
 namespace Aurigraph.Storage.States;
@@ -87,24 +86,29 @@ internal sealed unsafe class RocksReads : IKeyValueImage
         }
     }
 
-    /// <inheritdoc cref="IKeyValueDatabase.ReadCachedNumber"/>
+    /// <inheritdoc cref="IKeyValueDatabase.TryReadCachedNumbers"/>
     /// <remarks>Not for snapshots.</remarks>
-    public long? ReadCachedNumber(ReadOnlySpan<byte> key, long absent)
+    public bool TryReadCachedNumbers(ReadOnlySpan<byte> key, Span<long> numbers, long absent)
     {
         ObjectDisposedException.ThrowIf(_closed, this);
         nint pinned = RocksLibrary.Get(_database, _cachedOnly, key, (nuint)key.Length, out nint error);
         if (error != 0)
         {
             RocksLibrary.Free(error);
-            return null;
+            return false;
         }
         if (pinned == 0)
-            return absent;
+        {
+            AccountRow.Read([], numbers, absent);
+            return true;
+        }
         var value = new ReadOnlySpan<byte>(RocksLibrary.ValueOf(pinned, out nuint length), checked((int)length));
         // No row is that short, so such an answer can only mean that the key may exist.
-        long? number = value.Length >= sizeof(long) ? BinaryPrimitives.ReadInt64LittleEndian(value) : null;
+        bool isRow = value.Length >= numbers.Length * sizeof(long);
+        if (isRow)
+            AccountRow.Read(value, numbers);
         RocksLibrary.Unpin(pinned);
-        return number;
+        return isRow;
     }
 
     /// <inheritdoc cref="IKeyValueDatabase.ReadNumbers"/>
@@ -112,10 +116,14 @@ internal sealed unsafe class RocksReads : IKeyValueImage
     {
         ObjectDisposedException.ThrowIf(_closed, this);
         ResetCounts();
+        int all = keys.Length / keySize, width = numbers.Length / Math.Max(1, all);
         fixed (byte* first = keys)
         {
-            for (int at = 0; at < numbers.Length; at += KeysAtOnce)
-                ReadNumbers(first + (at * keySize), keySize, numbers.Slice(at, Math.Min(KeysAtOnce, numbers.Length - at)), absent);
+            for (int at = 0; at < all; at += KeysAtOnce)
+            {
+                Span<long> part = numbers.Slice(at * width, Math.Min(KeysAtOnce, all - at) * width);
+                ReadNumbers(first + (at * keySize), keySize, part, width, absent);
+            }
         }
         return CostSoFar();
     }
@@ -146,27 +154,28 @@ internal sealed unsafe class RocksReads : IKeyValueImage
             RocksLibrary.ReleaseSnapshot(_database, _snapshot);
     }
 
-    private void ReadNumbers(byte* first, int keySize, Span<long> numbers, long absent)
+    private void ReadNumbers(byte* first, int keySize, Span<long> numbers, int width, long absent)
     {
-        byte** keys = stackalloc byte*[numbers.Length];
-        nuint* lengths = stackalloc nuint[numbers.Length];
-        nint* values = stackalloc nint[numbers.Length];
-        nint* errors = stackalloc nint[numbers.Length];
-        for (int i = 0; i < numbers.Length; i++)
+        int count = numbers.Length / width;
+        byte** keys = stackalloc byte*[count];
+        nuint* lengths = stackalloc nuint[count];
+        nint* values = stackalloc nint[count];
+        nint* errors = stackalloc nint[count];
+        for (int i = 0; i < count; i++)
         {
             keys[i] = first + (i * keySize);
             lengths[i] = (nuint)keySize;
             values[i] = errors[i] = 0;
         }
-        RocksLibrary.GetMany(_database, _options, _family, (nuint)numbers.Length, keys, lengths, values, errors, isSorted: 1);
-        for (int i = 0; i < numbers.Length; i++)
+        RocksLibrary.GetMany(_database, _options, _family, (nuint)count, keys, lengths, values, errors, isSorted: 1);
+        for (int i = 0; i < count; i++)
         {
-            numbers[i] = values[i] == 0 ? absent : BinaryPrimitives.ReadInt64LittleEndian(
-                new ReadOnlySpan<byte>(RocksLibrary.ValueOf(values[i], out _), sizeof(long)));
+            ReadOnlySpan<byte> row = values[i] == 0 ? [] : new(RocksLibrary.ValueOf(values[i], out nuint length), checked((int)length));
+            AccountRow.Read(row, numbers.Slice(i * width, width), absent);
             if (values[i] != 0)
                 RocksLibrary.Unpin(values[i]);
         }
-        CheckAll(new ReadOnlySpan<nint>(errors, numbers.Length));
+        CheckAll(new ReadOnlySpan<nint>(errors, count));
     }
 
     private void ReadTogether(ReadOnlySpan<byte[]> rows, Span<byte[]?> found)

@@ -67,16 +67,23 @@ internal sealed class StoredStateAudit(IStateStore state, StateStoreSettings set
         return part;
     }
 
-    /// <summary>The filler after the balance is a series of random numbers, so they are neither zero nor equal.</summary>
-    private bool HasFiller(RowChange row) => row.Other.Length == settings.RowSize
-        && (row.Other.Length < 3 * sizeof(long) || !row.Other.AsSpan(8, 8).SequenceEqual(row.Other.AsSpan(16, 8)))
-        && (row.Other.Length < 2 * sizeof(long) || row.Other.AsSpan(8, 8).ContainsAnyExcept((byte)0));
+    /// <summary>The filler after the balance and the nonces is a series of random numbers, so they are neither zero nor equal.</summary>
+    private bool HasFiller(RowChange row)
+    {
+        int numbers = accounts.Width * sizeof(long);
+        if (row.Other.Length != Math.Max(numbers, settings.RowSize))
+            return false;
+        ReadOnlySpan<byte> filler = row.Other.AsSpan(numbers);
+        return (filler.Length < 16 || !filler[..8].SequenceEqual(filler[8..16]))
+            && (filler.Length < 8 || filler[..8].ContainsAnyExcept((byte)0));
+    }
 
     private ulong HashOf(ReadOnlySpan<byte> balances)
     {
         ulong hash = 0;
+        int step = (state.Balances is null ? 1 : accounts.Width) * sizeof(long);
         for (int account = 0; account < accounts.Count; account++)
-            hash += BalanceHash.Of(accounts, account, BinaryPrimitives.ReadInt64LittleEndian(balances[(account * sizeof(long))..]));
+            hash += BalanceHash.Of(accounts, account, BinaryPrimitives.ReadInt64LittleEndian(balances[(account * step)..]));
         return hash;
     }
 

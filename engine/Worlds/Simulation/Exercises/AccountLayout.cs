@@ -35,7 +35,7 @@ internal static class AccountLayouts
         {
             // The ledger names them in any order.
             Array.Reverse(changed);
-            var changes = new BalanceChanges(changed, [.. changed.Select(account => after.Balances[account])], after.Hash);
+            var changes = new BalanceChanges(changed, [.. changed.SelectMany(after.Of)], after.Hash);
             rows.Checkpoint(state, changes, 0, replies, state);
         }
         else if (store.Whole is { } whole)
@@ -44,8 +44,8 @@ internal static class AccountLayouts
         }
         else
         {
-            AccountBook book = after.ToBook();
-            IEnumerable<int> pages = changed.Select(account => (int)(account / AccountBook.PageSize)).Distinct();
+            (AccountBook book, AccountBook old) = (after.ToBook(), before.ToBook());
+            IEnumerable<int> pages = Enumerable.Range(0, book.Pages.Count).Where(page => !book.Page(page).SequenceEqual(old.Page(page)));
             var changes = new AccountChanges([.. pages.Select(page => new AccountPage(page, book.Page(page).ToArray()))]);
             store.Checkpoint(state, changes, 0, replies, state);
         }

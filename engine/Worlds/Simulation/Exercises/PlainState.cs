@@ -18,6 +18,9 @@ internal sealed record PlainState(
     /// <summary>The keys that records may have.</summary>
     public static string[] Keys { get; } = ["a", "b", "bb", "key/1", "key/2", "z"];
 
+    /// <summary>The two numbers of each account's window; empty unless nonces are ordered.</summary>
+    public long[] Nonces { get; init; } = new long[Accounts.Words - Accounts.Count];
+
     /// <summary>The hash of the balances.</summary>
     public ulong Hash => Balances.Index().Aggregate(0UL, (sum, one) => sum + BalanceHash.Of(Accounts, one.Index, one.Item));
 
@@ -42,33 +45,48 @@ internal sealed record PlainState(
             balances[Account()]--;
             balances[Account()]++;
         }
+        long[] nonces = [.. Nonces];
+        // A transfer uses a nonce even if it changes no balance.
+        for (int left = Accounts.HasNonces ? draws.Between(0, 3) : 0; left > 0; left--)
+        {
+            int payer = Account();
+            (nonces[2 * payer], nonces[(2 * payer) + 1]) = (draws.Between(0, 1_000), 1 + (2 * draws.Between(0, 1_000)));
+        }
         ImmutableSortedDictionary<string, byte[]> records = draws.Chance(0.15) ? Records.Clear() : Records;
         for (int left = hasRecords ? draws.Between(0, 3) : 0; left > 0; left--)
         {
             string key = draws.OneOf(Keys);
             records = draws.Chance(0.25) ? records.Remove(key) : records.SetItem(key, draws.Bytes(draws.OneOf(0, 1, 30, 300)));
         }
-        return new PlainState(Accounts, Applied + 1, balances, records);
+        return new PlainState(Accounts, Applied + 1, balances, records) { Nonces = nonces };
     }
 
-    /// <summary>The accounts that have a different balance in another state.</summary>
+    /// <summary>The accounts that have a different balance or different nonces in another state.</summary>
     public long[] ChangedSince(PlainState earlier) =>
-        [.. Enumerable.Range(0, Balances.Length).Where(one => Balances[one] != earlier.Balances[one]).Select(one => (long)one)];
+        [.. Enumerable.Range(0, Balances.Length).Select(one => (long)one).Where(one => !Of(one).SequenceEqual(earlier.Of(one)))];
+
+    /// <summary>The numbers of an account.</summary>
+    public long[] Of(long account) =>
+        Accounts.HasNonces ? [Balances[account], Nonces[2 * account], Nonces[(2 * account) + 1]] : [Balances[account]];
+
+    /// <summary>The numbers of all accounts, in the order that a layout has.</summary>
+    public long[] Words(AccountLayout layout) =>
+        layout == AccountLayout.Rows ? [.. Enumerable.Range(0, Balances.Length).SelectMany(one => Of(one))] : [.. Balances, .. Nonces];
 
     /// <summary>The balances in a book.</summary>
     public AccountBook ToBook()
     {
         var book = new AccountBook(Accounts);
-        book.Load(0, Balances);
+        book.Load(0, Words(AccountLayout.Pages));
         return book;
     }
 
-    /// <summary>The balances as a snapshot has them.</summary>
-    public byte[] BalanceBytes()
+    /// <summary>The accounts as the snapshot of a layout has them.</summary>
+    public byte[] BalanceBytes(AccountLayout layout)
     {
-        byte[] bytes = new byte[Balances.Length * sizeof(long)];
-        foreach ((int account, long balance) in Balances.Index())
-            BinaryPrimitives.WriteInt64LittleEndian(bytes.AsSpan(account * sizeof(long)), balance);
+        byte[] bytes = new byte[Accounts.Words * sizeof(long)];
+        foreach ((int place, long word) in Words(layout).Index())
+            BinaryPrimitives.WriteInt64LittleEndian(bytes.AsSpan(place * sizeof(long)), word);
         return bytes;
     }
 

@@ -89,7 +89,7 @@ internal sealed class SettingsExercise(StoreBench bench, SeededGenerator draws)
     private Change WithAccounts(long count)
     {
         // A last page that is full shows only that there are no fewer accounts.
-        bool isNamed = _folder.Applied > 0 && (_folder.Layout != AccountLayout.Pages || Own.Accounts.Count % AccountBook.PageSize != 0);
+        bool isNamed = _folder.Applied > 0 && (_folder.Layout != AccountLayout.Pages || Own.Accounts.Count % AccountPages.Size != 0);
         bool isRefused = HasRecord || isNamed ? count != Own.Accounts.Count
             : (_folder.Applied > 0 && count < Own.Accounts.Count) || (HasLoggedBodies && count <= _folder.Highest);
         return new($"{count} accounts", Own with { Accounts = Own.Accounts with { Count = count } }, isRefused);

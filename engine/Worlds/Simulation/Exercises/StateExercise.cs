@@ -1,3 +1,4 @@
+using System.Buffers.Binary;
 using Aurigraph.Experiment;
 using Aurigraph.Node.Ledger;
 using Aurigraph.Node.Ports;
@@ -23,7 +24,9 @@ internal sealed class StateExercise(StoreBench bench, SeededGenerator draws)
     private const int RemovalBytesMax = 250;
 
     private readonly bool _hasRecords = draws.Chance(0.6);
-    private PlainState _plain = PlainState.First(new AccountSettings(draws.OneOf(2, 9, 40, 64, 130, 512, 530), 1_000));
+    private PlainState _plain =
+        PlainState.First(new AccountSettings(draws.OneOf(2, 9, 40, 64, 130, 512, 530), 1_000) { HasNonces = draws.Chance(0.5) });
+
     private AccountLayout _layout;
 
     // The accounts that must have a row, in the layout that has rows.
@@ -59,7 +62,7 @@ internal sealed class StateExercise(StoreBench bench, SeededGenerator draws)
         IStateStore closed = Store;
         KeepImage();
         bench.Stop();
-        Require(closed.Balances?.TryReadCached([0], new long[1]) != true, "the store reads a balance after it has closed");
+        Require(closed.Balances?.TryReadCached([0], new long[Accounts.Width]) != true, "the store reads a balance after it has closed");
         if (_plain.Applied > 0)
             LoseRow();
     }
@@ -69,7 +72,7 @@ internal sealed class StateExercise(StoreBench bench, SeededGenerator draws)
     {
         if (StoredStateAudit.ImageOf(Store) is not { } image)
             return;
-        byte[] due = [.. _plain.BalanceBytes(), .. _plain.RecordBytes()];
+        byte[] due = [.. _plain.BalanceBytes(_layout), .. _plain.RecordBytes()];
         draws.OneOf<Action>(Checkpoint, Snapshot)();
         Require(StoredStateAudit.Read(image, image.Length - due.Length, due.Length).Span.SequenceEqual(due), "an image has changed");
         if (draws.Chance(0.5))
@@ -86,8 +89,8 @@ internal sealed class StateExercise(StoreBench bench, SeededGenerator draws)
         using (var database = JournalDatabase.Open(bench.Folder.Child("state")))
         {
             // The first byte of a key says what the row holds: a page, a record, or the state that a whole checkpoint belongs to.
-            RowChange[] rows = Array.FindAll(JournalDatabase.Read(bench.Folder.Child("state")).AsChanges(),
-                row => row.Key[0] is (byte)'p' or (byte)'r' || (row.Key[0] == 's' && _layout == AccountLayout.Whole));
+            RowChange[] rows = Array.FindAll(JournalDatabase.Read(bench.Folder.Child("state")).AsChanges(), row =>
+                row.Key[0] == 'r' || (row.Key[0] == 's' && _layout == AccountLayout.Whole) || (row.Key[0] == 'p' && HasBalances(row)));
             if (rows.Length == 0)
                 return;
             (_, byte[] key, byte[] value) = draws.OneOf(rows);
@@ -114,6 +117,10 @@ internal sealed class StateExercise(StoreBench bench, SeededGenerator draws)
         Use(draws.OneOf(Enum.GetValues<AccountLayout>()), Accounts);
     }
 
+    /// <summary>Nonces have no total that could show a change. Only the checksums of the database cover them.</summary>
+    private bool HasBalances(RowChange page) =>
+        new AccountPages(Accounts).StartOf(BinaryPrimitives.ReadInt32BigEndian(page.Key.AsSpan(1))) < Accounts.Count;
+
     private void Start()
     {
         AccountLayout before = _layout;
@@ -139,7 +146,9 @@ internal sealed class StateExercise(StoreBench bench, SeededGenerator draws)
         return book;
     }
 
-    private void RequireBook(AccountBook book) => Require(book.Hash == _plain.Hash, "the store loads other balances than it was given");
+    private void RequireBook(AccountBook book) => Require(
+        book.Hash == _plain.Hash && _plain.Balances.Index().All(one => book.Read(one.Index) == AccountValue.Of(_plain.Of(one.Index))),
+        "the store loads other accounts than it was given");
 
     private void Restart()
     {
@@ -177,7 +186,7 @@ internal sealed class StateExercise(StoreBench bench, SeededGenerator draws)
         // A whole checkpoint also syncs each piece of its file, and the write that names the file. The counters leave that write out.
         long pieceBytes = sizeof(long) * bench.Constants.Of(NodeConstant.AccountBlockWords, long.MaxValue)
             * bench.Constants.Of(NodeConstant.AccountBlocksPerSync, long.MaxValue);
-        long due = 1 + (_layout == AccountLayout.Whole ? ((Accounts.Count * sizeof(long)) + pieceBytes - 1) / pieceBytes : 0);
+        long due = 1 + (_layout == AccountLayout.Whole ? ((Accounts.Words * sizeof(long)) + pieceBytes - 1) / pieceBytes : 0);
         Require(bench.IsSynced ? counted == due && syncs >= due && syncs <= due + 1 : syncs + counted == 0,
             $"a checkpoint takes {syncs} syncs, and counts {counted}");
     }
@@ -212,21 +221,21 @@ internal sealed class StateExercise(StoreBench bench, SeededGenerator draws)
         PlainState basis = draws.Chance(0.5) ? _plain : PlainState.First(Accounts) with { Applied = _plain.Applied };
         _plain = basis.Next(draws, _hasRecords);
         _rows = [.. Existing, .. Changed];
-        return Restore(_plain, _plain.BalanceBytes(), _plain.RecordBytes());
+        return Restore(_plain, _plain.BalanceBytes(_layout), _plain.RecordBytes());
     }
 
     private void Abandon()
     {
         bench.Step("a part of a snapshot");
         PlainState other = _plain.Next(draws, _hasRecords).Next(draws, _hasRecords);
-        (byte[] balances, byte[] records) = (other.BalanceBytes(), other.RecordBytes());
+        (byte[] balances, byte[] records) = (other.BalanceBytes(_layout), other.RecordBytes());
         Stage(balances[..draws.OneOf(balances.Length, draws.Between(1, balances.Length))], records[..draws.Between(0, records.Length)]);
     }
 
     private void WrongSnapshot()
     {
         PlainState next = _plain.Next(draws, _hasRecords);
-        (byte[] balances, byte[] records) = (next.BalanceBytes(), next.RecordBytes());
+        (byte[] balances, byte[] records) = (next.BalanceBytes(_layout), next.RecordBytes());
         if (records.Length > 0 && draws.Chance(0.6))
             records = draws.OneOf<byte[]>([.. records, 1], [.. records[..^1], (byte)~records[^1]], [0, 0, .. records[2..]]);
         else if (Store.Staging is not null)
@@ -305,13 +314,15 @@ internal sealed class StateExercise(StoreBench bench, SeededGenerator draws)
         (long lookups, int replies) = (bench.Storage.Counters.Lookups, 0);
         bench.Process.HoldsRequests = true;
         long[] accounts = [.. Enumerable.Range(0, Store.Balances is null ? 0 : (int)Accounts.Count).Select(account => (long)account)];
-        (long[] balances, byte[]?[] values) = (new long[accounts.Length], new byte[]?[PlainState.Keys.Length]);
+        (long[] balances, byte[]?[] values) = (new long[accounts.Length * Accounts.Width], new byte[]?[PlainState.Keys.Length]);
+        long[] due = _plain.Words(AccountLayout.Rows);
         if (Store.Balances is { } rows)
         {
             rows.Read(accounts, balances, bench.Replies, this, draws.OneOf(1, 8));
-            long[] few = accounts[^Math.Min(accounts.Length, draws.OneOf(1, 16, 17))..], cached = new long[few.Length];
+            long[] few = accounts[^Math.Min(accounts.Length, draws.OneOf(1, 16, 17))..];
+            long[] cached = new long[few.Length * Accounts.Width];
             bool isRead = rows.TryReadCached(few, cached);
-            Require(few.Length <= 16 ? isRead && _plain.Balances.AsSpan().EndsWith(cached) : !isRead, "cached balances are read wrongly");
+            Require(few.Length <= 16 ? isRead && due.EndsWith(cached) : !isRead, "cached balances are read wrongly");
             (lookups, replies) = (lookups + accounts.Length + (isRead ? few.Length : 0), 1);
             Require(rows.Hash == _plain.Hash, "the rows have the wrong hash");
         }
@@ -321,6 +332,6 @@ internal sealed class StateExercise(StoreBench bench, SeededGenerator draws)
         Require(bench.Storage.Counters.Lookups == lookups + (_hasRecords ? values.Length : 0), "the store miscounts its lookups");
         bool areRecordsRight = PlainState.Keys.Zip(values).All(read =>
             _plain.Records.TryGetValue(read.First, out byte[]? value) ? read.Second?.SequenceEqual(value) == true : read.Second is null);
-        Require(_plain.Balances.AsSpan().StartsWith(balances) && areRecordsRight, "a lookup gives a wrong balance or record");
+        Require(due.StartsWith(balances) && areRecordsRight, "a lookup gives a wrong balance or record");
     }
 }

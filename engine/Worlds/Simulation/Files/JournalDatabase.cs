@@ -85,18 +85,20 @@ internal sealed class JournalDatabase : IKeyValueDatabase
     /// <inheritdoc/>
     public LookupCost ReadNumbers(ReadOnlySpan<byte> keys, int keySize, Span<long> numbers, long absent)
     {
-        for (int i = 0; i < numbers.Length; i++)
-            numbers[i] = Get(keys.Slice(i * keySize, keySize)) is { } value ? BinaryPrimitives.ReadInt64LittleEndian(value) : absent;
+        int count = keys.Length / keySize, width = numbers.Length / Math.Max(1, count);
+        for (int i = 0; i < count; i++)
+            AccountRow.Read(Get(keys.Slice(i * keySize, keySize)), numbers.Slice(i * width, width), absent);
         return default;
     }
 
     /// <inheritdoc/>
-    public long? ReadCachedNumber(ReadOnlySpan<byte> key, long absent)
+    public bool TryReadCachedNumbers(ReadOnlySpan<byte> key, Span<long> numbers, long absent)
     {
         if (!HasCache)
-            return null;
+            return false;
         ObjectDisposedException.ThrowIf(_isClosed, this);
-        return Get(key) is { } value ? BinaryPrimitives.ReadInt64LittleEndian(value) : absent;
+        AccountRow.Read(Get(key), numbers, absent);
+        return true;
     }
 
     /// <inheritdoc/>

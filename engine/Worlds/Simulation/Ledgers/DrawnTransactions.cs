@@ -26,6 +26,9 @@ internal sealed class DrawnTransactions(ExperimentDefinition experiment, SeededG
     private const long AmountMax = 100;
     private const int RememberedMax = 500;
 
+    /// <summary>So many of the first transactions are never forgotten, so that some repeats come after any number of others.</summary>
+    private const int RememberedForEver = 100;
+
     /// <summary>Further than the window of nonces reaches.</summary>
     private const long NonceLeapMax = 100;
 
@@ -196,8 +199,8 @@ internal sealed class DrawnTransactions(ExperimentDefinition experiment, SeededG
     {
         if (earlier.Count < RememberedMax)
             earlier.Add(transaction);
-        else
-            earlier[(int)draws.NextInt64(RememberedMax)] = transaction;
+        else if ((int)draws.NextInt64(RememberedMax) is >= RememberedForEver and int place)
+            earlier[place] = transaction;
     }
 
     /// <summary>No account number is too high: endpoints refuse those, and a start takes one in its log for a wrong scenario.</summary>

@@ -53,8 +53,7 @@ internal sealed class FolderAudit(StoresOnFiles stores, FullDetail world, Seeded
         StateStoreSettings own = stores.Settings.State;
         StateStoreSettings pages = own with { AccountsOnDisk = null, WholeAccounts = null };
         StateStoreSettings whole = pages with { WholeAccounts = _accounts };
-        // Only whole checkpoints hold ordered nonces.
-        StateStoreSettings[] layouts = _accounts.HasNonces ? [whole] : [pages, whole, pages with { AccountsOnDisk = _accounts }];
+        StateStoreSettings[] layouts = [pages, whole, pages with { AccountsOnDisk = _accounts }];
         StateStoreSettings other = layouts[draws.NextInt64(layouts.Length)];
         CopyProcess interrupted = stores.NewProcessOn(_disk, draws);
         interrupted.Faults.Interrupt(() => Open(interrupted, other));
@@ -72,9 +71,12 @@ internal sealed class FolderAudit(StoresOnFiles stores, FullDetail world, Seeded
         LogIndex stored = stores.State.Recover()?.Applied ?? LogIndex.Zero;
         bool isRight = state.Applied == stored && hash == world.Ledger.Entries[(int)stored.Value].Hash;
         for (long account = 0; book is not null && isRight && account < _accounts.Count; account++)
-            isRight = book.Balance(account) == world.Ledger.AccountAfter(account, state.Applied).Balance;
+        {
+            (AccountValue found, AccountVersion due) = (book.Read(account), world.Ledger.AccountAfter(account, state.Applied));
+            isRight = found.Balance == due.Balance && found.LastNonce == due.LastNonce;
+        }
         return isRight ? world.Ledger.WrongState(Node, state)
-            : $"{LedgerAudit.Property}: the balances or records that {Node} has stored for entry {state.Applied} differ from the "
+            : $"{LedgerAudit.Property}: the accounts or records that {Node} has stored for entry {state.Applied} differ from the "
                 + "plain model";
     }
 

@@ -107,6 +107,11 @@ public sealed class DataFolder : IDisposable
         return new DataFolder(path, identity, Take(path), time);
     }
 
+    /// <summary>Reads the identity in a folder, without locking it; null if it has none.</summary>
+    /// <exception cref="DataFolderException">The identity is damaged, or has a newer format.</exception>
+    public static NodeIdentity? IdentityIn(StorePath path) =>
+        path.Child(IdentityFile) is { IsFile: true } file ? NodeIdentity.Parse(file.ReadText(NoteBytesMax), file) : null;
+
     /// <summary>Records that the folder is in use now.</summary>
     /// <param name="parts">What is durable in the folder now; null if that has not changed.</param>
     public void Touch(FolderParts? parts = null)
@@ -180,9 +185,8 @@ public sealed class DataFolder : IDisposable
 
     private static NodeIdentity? Find(StorePath path)
     {
-        StorePath file = path.Child(IdentityFile);
-        if (file.IsFile)
-            return NodeIdentity.Parse(file.ReadText(NoteBytesMax), file);
+        if (IdentityIn(path) is { } identity)
+            return identity;
         if (path.IsFile)
             throw new DataFolderException(FolderError.Unrecognised, path, "this is a file, not a folder", "Use a folder");
         string? stranger = path.Names()

@@ -173,19 +173,20 @@ internal sealed class SettingsEvidence(StorePath path, LedgerSettings wanted, St
                 : null));
     }
 
-    /// <summary>Returns whether the store says how many accounts there are. Of pages, only a last one that is not full does.</summary>
+    /// <summary>Returns whether the store says how many accounts there are. Of pages, only a last one that is not full does, and
+    /// only if no pages of nonces follow.</summary>
     private bool RequireAccounts(IKeyValueReader database, StorePath folder)
     {
         long? count = (WholeMark.In(database, folder)?.Accounts ?? BalanceMark.In(database, folder)?.Accounts)?.Count;
         long atLeast = 0;
-        if (count is null)
+        if (count is null && !wanted.Accounts.HasNonces)
         {
             database.Visit(PageKey.First, PageKey.End, (key, page) =>
             {
-                atLeast = ((long)PageKey.PageOf(key) * AccountBook.PageSize) + (page.Length / sizeof(long));
+                atLeast = ((long)PageKey.PageOf(key) * AccountPages.Size) + (page.Length / sizeof(long));
                 return true;
             });
-            count = atLeast % AccountBook.PageSize == 0 ? null : atLeast;
+            count = atLeast % AccountPages.Size == 0 ? null : atLeast;
         }
         if (count is { } known ? known != wanted.Accounts.Count : atLeast > wanted.Accounts.Count)
             throw Refusal(

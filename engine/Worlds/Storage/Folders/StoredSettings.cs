@@ -24,11 +24,8 @@ public static class StoredSettings
     /// <exception cref="DataFolderException">The folder is in use, belongs to another node, or was written with other settings.</exception>
     internal static void Require(StorePath path, NodeStorageSettings settings)
     {
-        StorePath identity = path.Child(DataFolder.IdentityFile);
-        if (identity.IsFile)
-            DataFolder.RequireOwner(
-                NodeIdentity.Parse(identity.ReadText(DataFolder.NoteBytesMax), identity),
-                settings.Cluster, settings.Node, settings.OrdersNonces, path);
+        if (DataFolder.IdentityIn(path) is { } identity)
+            DataFolder.RequireOwner(identity, settings.Cluster, settings.Node, settings.OrdersNonces, path);
         using IDisposable? held = DataFolder.LockForReading(path);
         RequireOfLocked(path, settings);
     }

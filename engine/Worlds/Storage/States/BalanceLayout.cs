@@ -1,16 +1,13 @@
-using System.Runtime.InteropServices;
 using Aurigraph.Node.Ledger;
 using Aurigraph.Storage.States.Whole;
 
 namespace Aurigraph.Storage.States;
 
-/// <summary>Converts stored balances between two layouts: pages, for a node that holds balances in memory, and one row per account, for a
+/// <summary>Converts stored accounts between two layouts: pages, for a node that holds accounts in memory, and one row per account, for a
 /// node that looks them up. A whole checkpoint becomes pages first. The new layout is written beside the old one and replaces it in a
 /// single write, so that a crash leaves one of them intact.</summary>
 internal static class BalanceLayout
 {
-    private const int RowsPerCommit = 10_000;
-
     /// <summary>Prepares a database for lookups: keeps its rows, or creates them from its pages, if it has either.</summary>
     /// <param name="database">The database; nothing else may use it meanwhile.</param>
     /// <param name="folder">Its folder, for errors.</param>
@@ -25,7 +22,7 @@ internal static class BalanceLayout
             mark = FromPages(database, folder, accounts, rowSize);
             // A crash meanwhile does no harm: without a checkpoint, the next start drops all rows.
             if (rowsAtStart > 0 && database.Get(StateKey.Bytes) is null)
-                database.Load(new InitialRows(Math.Min(rowsAtStart, accounts.Count), accounts.InitialBalance, rowSize));
+                database.Load(new InitialRows(Math.Min(rowsAtStart, accounts.Count), accounts.InitialBalance, rowSize, accounts.Width));
             return mark;
         }
         if (!accounts.Matches(mark.Accounts))
@@ -46,16 +43,20 @@ internal static class BalanceLayout
             DropRows(database, AccountKey.First, AccountKey.End);
             return;
         }
-        // Rows never hold nonces. With ordered nonces they can only come from a set-up, before any nonce was used.
-        if (!accounts.Matches(mark.Accounts with { HasNonces = accounts.HasNonces }))
+        // The rows of a set-up may lack the nonces of their ledger. No nonce has been used then.
+        if (!accounts.Matches(mark.Accounts with { HasNonces = accounts.HasNonces || mark.Accounts.HasNonces }))
             throw OfOtherAccounts(folder, mark.Accounts, accounts);
         database.ClearNow(PageKey.First, PageKey.End);
         var pages = new PageWriter(database, accounts);
-        database.Visit(AccountKey.Of(mark.Generation, 0), AccountKey.EndOf(mark.Generation), (key, row) =>
+        VisitRows(database, mark, (account, numbers) => pages.Add(account, numbers[0]));
+        if (mark.Accounts.HasNonces)
         {
-            pages.Add(AccountKey.AccountOf(key), AccountRow.BalanceOf(row));
-            return true;
-        });
+            VisitRows(database, mark, (account, numbers) =>
+            {
+                pages.Add(accounts.Count + (2 * account), numbers[1]);
+                pages.Add(accounts.Count + (2 * account) + 1, numbers[2]);
+            });
+        }
         pages.Complete();
         database.Remove(BalanceMark.Key);
         database.Commit(isSynced: true);
@@ -75,11 +76,8 @@ internal static class BalanceLayout
             using var file = new AccountFile(folder, mark, database);
             file.Visit((first, words) =>
             {
-                for (int i = 0; i < words.Length && first + i < mark.Accounts.Count; i++)
-                {
-                    if (words[i] != mark.Accounts.InitialBalance)
-                        pages.Add(first + i, words[i]);
-                }
+                for (int i = 0; i < words.Length; i++)
+                    pages.Add(first + i, words[i]);
             });
             pages.Complete();
             database.Remove(WholeMark.Key);
@@ -92,25 +90,49 @@ internal static class BalanceLayout
     /// <summary>Removes all pages, once a whole checkpoint has taken their place.</summary>
     public static void DropPages(IKeyValueDatabase database) => DropRows(database, PageKey.First, PageKey.End);
 
+    private static void VisitRows(IKeyValueReader database, BalanceMark mark, Action<long, long[]> visit)
+    {
+        long[] numbers = new long[mark.Accounts.Width];
+        database.Visit(AccountKey.Of(mark.Generation, 0), AccountKey.EndOf(mark.Generation), (key, row) =>
+        {
+            AccountRow.Read(row, numbers);
+            visit(AccountKey.AccountOf(key), numbers);
+            return true;
+        });
+    }
+
+    /// <summary>Passes on the accounts that differ from their initial state, in order.</summary>
+    private static void VisitPages(IKeyValueReader database, string folder, AccountSettings accounts, Action<long, AccountValue> visit)
+    {
+        // The balances of one page have their nonces in two others, and any of the three may be missing.
+        SortedSet<long> groups = [];
+        if (!StoredPages.TryVisit(database, accounts,
+            (first, _) => groups.Add((first < accounts.Count ? first : (first - accounts.Count) / 2) / AccountPages.Size)))
+            throw new CorruptStoreException(folder, 0, $"the stored balances do not match {accounts.Count} accounts");
+        (long[] balances, long[] nonces) = (new long[AccountPages.Size], new long[2 * AccountPages.Size]);
+        foreach (long first in groups.Select(group => group * AccountPages.Size))
+        {
+            int count = (int)Math.Min(AccountPages.Size, accounts.Count - first);
+            StoredPages.Read(database, accounts, first, balances.AsSpan(0, count));
+            StoredPages.Read(database, accounts, accounts.Count + (2 * first), nonces.AsSpan(0, (accounts.Width - 1) * count));
+            for (int i = 0; i < count; i++)
+            {
+                var state = AccountValue.Of([balances[i], nonces[2 * i], nonces[(2 * i) + 1]]);
+                if (state != new AccountValue(accounts.InitialBalance))
+                    visit(first + i, state);
+            }
+        }
+    }
+
     private static BalanceMark FromPages(IKeyValueDatabase database, string folder, AccountSettings accounts, int rowSize)
     {
         DropRows(database, AccountKey.First, AccountKey.End);
         ulong hash = 0;
-        var rows = new RowWriter(database, rowSize);
-        database.Visit(PageKey.First, PageKey.End, (key, value) =>
+        var rows = new RowWriter(database, rowSize, accounts.Width);
+        VisitPages(database, folder, accounts, (account, state) =>
         {
-            long first = (long)PageKey.PageOf(key) * AccountBook.PageSize;
-            ReadOnlySpan<long> balances = MemoryMarshal.Cast<byte, long>(value);
-            if (first < 0 || balances.Length != Math.Min(AccountBook.PageSize, accounts.Count - first))
-                throw new CorruptStoreException(folder, 0, $"the stored balances do not match {accounts.Count} accounts");
-            for (int i = 0; i < balances.Length; i++)
-            {
-                if (balances[i] == accounts.InitialBalance)
-                    continue;
-                rows.Put(0, first + i, balances[i]);
-                hash += BalanceHash.Of(accounts, first + i, balances[i]);
-            }
-            return true;
+            rows.Put(0, account, state);
+            hash += BalanceHash.Of(accounts, account, state.Balance);
         });
         var mark = new BalanceMark(0, accounts, hash);
         if (database.Get(StateKey.Bytes) is not null)
@@ -137,39 +159,4 @@ internal static class BalanceLayout
         $"the stored balances belong to {kept.Count} accounts that started with {kept.InitialBalance}, "
         + $"but the scenario has {wanted.Count} that start with {wanted.InitialBalance}",
         "Start the node with the scenario that it ran before");
-
-    /// <summary>Collects balances into pages. They must arrive in the order of accounts.</summary>
-    private sealed class PageWriter(IKeyValueDatabase database, AccountSettings accounts)
-    {
-        private readonly long[] _balances = new long[AccountBook.PageSize];
-        private readonly byte[] _key = new byte[PageKey.Size];
-        private int _page = -1;
-        private int _staged;
-
-        public void Add(long account, long balance)
-        {
-            int page = (int)(account / AccountBook.PageSize);
-            if (page != _page)
-            {
-                Complete();
-                _page = page;
-                Array.Fill(_balances, accounts.InitialBalance);
-            }
-            _balances[account % AccountBook.PageSize] = balance;
-        }
-
-        public void Complete()
-        {
-            if (_page < 0)
-                return;
-            long left = accounts.Count - ((long)_page * AccountBook.PageSize);
-            PageKey.Write(_key, _page);
-            database.Put(_key, MemoryMarshal.AsBytes(_balances.AsSpan(0, (int)Math.Min(AccountBook.PageSize, left))));
-            _staged += AccountBook.PageSize;
-            if (_staged < RowsPerCommit)
-                return;
-            database.Commit(isSynced: false);
-            _staged = 0;
-        }
-    }
 }

@@ -10,7 +10,9 @@ namespace Aurigraph.Storage.States;
 /// <param name="Hash">Hash over all balances.</param>
 internal readonly record struct BalanceMark(byte Generation, AccountSettings Accounts, ulong Hash)
 {
-    private const byte Version = 1;
+    /// <summary>The versions of the mark and of the rows. A release that would take nonces for filler refuses the second.</summary>
+    private const byte PlainVersion = 1, NonceVersion = 2;
+
     private const int Size = 2 + (3 * sizeof(long));
 
     /// <summary>The key of the mark.</summary>
@@ -22,13 +24,16 @@ internal readonly record struct BalanceMark(byte Generation, AccountSettings Acc
     {
         if (database.Get(Key) is not { } bytes)
             return null;
-        if (bytes.Length != Size || bytes[0] != Version)
+        if (bytes.Length != Size || bytes[0] is not (PlainVersion or NonceVersion))
             throw new CorruptStoreException(
                 folder, 0,
                 $"the state store is damaged: the mark of its balances has {bytes.Length} bytes "
                 + $"and begins with {(bytes.Length > 0 ? bytes[0] : 0)}");
         var settings = new AccountSettings(
-            BinaryPrimitives.ReadInt64LittleEndian(bytes.AsSpan(2)), BinaryPrimitives.ReadInt64LittleEndian(bytes.AsSpan(10)));
+            BinaryPrimitives.ReadInt64LittleEndian(bytes.AsSpan(2)), BinaryPrimitives.ReadInt64LittleEndian(bytes.AsSpan(10)))
+        {
+            HasNonces = bytes[0] == NonceVersion,
+        };
         return new BalanceMark(bytes[1], settings, BinaryPrimitives.ReadUInt64LittleEndian(bytes.AsSpan(18)));
     }
 
@@ -36,7 +41,7 @@ internal readonly record struct BalanceMark(byte Generation, AccountSettings Acc
     public void Put(IKeyValueDatabase database)
     {
         Span<byte> bytes = stackalloc byte[Size];
-        (bytes[0], bytes[1]) = (Version, Generation);
+        (bytes[0], bytes[1]) = (Accounts.HasNonces ? NonceVersion : PlainVersion, Generation);
         BinaryPrimitives.WriteInt64LittleEndian(bytes[2..], Accounts.Count);
         BinaryPrimitives.WriteInt64LittleEndian(bytes[10..], Accounts.InitialBalance);
         BinaryPrimitives.WriteUInt64LittleEndian(bytes[18..], Hash);

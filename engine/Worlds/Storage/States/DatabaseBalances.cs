@@ -38,7 +38,7 @@ internal sealed class DatabaseBalances : IBalanceStore, IDisposable
             ?? throw new ArgumentException("Balances can only be looked up if the settings name the accounts.", nameof(store));
         (_store, _records) = (store, records);
         (_folder, _database, _writer, _counters) = (store.Folder, store.Database, store.Writer, store.Counters);
-        _row = new byte[Math.Max(AccountRow.MinSize, settings.RowSize)];
+        _row = new byte[AccountRow.SizeOf(_accounts, settings.RowSize)];
         _mark = BalanceLayout.Rows(_database, _folder, _accounts, _row.Length, settings.RowsAtStart);
         _staged = new StagedBalances(
             _database, _accounts with { SetUpGain = setUpGain }, _row.Length, settings.RowsAtStart, store.Folder.Machine.Constants);
@@ -47,9 +47,15 @@ internal sealed class DatabaseBalances : IBalanceStore, IDisposable
     /// <inheritdoc/>
     public ulong Hash => _mark.Hash;
 
+    private int Width => _accounts.Width;
+
     /// <inheritdoc/>
     public void Read(ReadOnlyMemory<long> accounts, Memory<long> balances, IActorRef replyTo, object completion, int batches = 1) =>
-        _store.LookUp(accounts.Length, batches, part => LookUp(accounts.Span[part], balances.Span[part]), replyTo, completion);
+        _store.LookUp(accounts.Length, batches, part =>
+        {
+            (int first, int count) = part.GetOffsetAndLength(accounts.Length);
+            LookUp(accounts.Span[part], balances.Span.Slice(first * Width, count * Width));
+        }, replyTo, completion);
 
     /// <inheritdoc/>
     public bool TryReadCached(ReadOnlySpan<long> accounts, Span<long> balances)
@@ -61,9 +67,8 @@ internal sealed class DatabaseBalances : IBalanceStore, IDisposable
         for (int i = 0; i < accounts.Length; i++)
         {
             AccountKey.Write(key, _mark.Generation, accounts[i]);
-            if (_database.ReadCachedNumber(key, _accounts.InitialBalance) is not { } balance)
+            if (!_database.TryReadCachedNumbers(key, balances.Slice(i * Width, Width), _accounts.InitialBalance))
                 return false;
-            balances[i] = balance;
         }
         _counters.LookedUp(accounts.Length, new LookupCost(0, 0, 0));
         return true;
@@ -111,13 +116,14 @@ internal sealed class DatabaseBalances : IBalanceStore, IDisposable
     private void Stage(LedgerState state, BalanceChanges changes)
     {
         // A write buffer is a skip list. In the order of keys, each search passes mostly what the last one left in the processor's cache.
-        long[] accounts = [.. changes.Accounts], balances = [.. changes.Balances];
-        Array.Sort(accounts, balances);
+        long[] accounts = [.. changes.Accounts], numbers = [.. changes.Balances];
+        int[] places = [.. Enumerable.Range(0, accounts.Length)];
+        Array.Sort(accounts, places);
         Span<byte> key = stackalloc byte[AccountKey.Size];
         for (int i = 0; i < accounts.Length; i++)
         {
             AccountKey.Write(key, _mark.Generation, accounts[i]);
-            AccountRow.Write(_row, accounts[i], balances[i]);
+            AccountRow.Write(_row, accounts[i], numbers.AsSpan(places[i] * Width, Width));
             _database.Put(key, _row);
         }
         _records?.StageChanges();

@@ -169,7 +169,7 @@ internal sealed class DatabaseStateStore : IStateStore, IDisposable
     public long RoomFor(long accountBytes, long recordBytes)
     {
         StateStoreSettings settings = _access.Settings;
-        double rowsPerByte = settings.AccountsOnDisk is { } accounts ? (double)settings.RowsAtStart / accounts.Count / sizeof(long) : 0;
+        double rowsPerByte = settings.AccountsOnDisk is { } accounts ? (double)settings.RowsAtStart / accounts.Words / sizeof(long) : 0;
         long stored = Math.Max(accountBytes, (long)(accountBytes * rowsPerByte * settings.RowSize)) + recordBytes;
         return stored + Math.Min(stored, (settings.WriteBuffer * settings.WriteBuffers).Bytes);
     }
@@ -219,14 +219,14 @@ internal sealed class DatabaseStateStore : IStateStore, IDisposable
         _database.Dispose();
     }
 
-    /// <summary>Copies the pages in which a balance differs from the initial one. The others need not be stored.</summary>
+    /// <summary>Copies the pages in which a number differs from its initial value. The others need not be stored.</summary>
     private static AccountPage[] Copy(AccountBook accounts)
     {
         List<AccountPage> pages = [];
-        for (int page = 0; page < accounts.PageCount; page++)
+        for (int page = 0; page < accounts.Pages.Count; page++)
         {
             ReadOnlySpan<long> balances = accounts.Page(page);
-            if (balances.IndexOfAnyExcept(accounts.Settings.InitialBalance) >= 0)
+            if (balances.IndexOfAnyExcept(accounts.Pages.InitialOf(page)) >= 0)
                 pages.Add(new AccountPage(page, balances.ToArray()));
         }
         return [.. pages];

@@ -1,5 +1,4 @@
 using System.Buffers.Binary;
-using System.Runtime.InteropServices;
 using Aurigraph.Node.Ledger;
 using Aurigraph.Storage.States.Whole;
 
@@ -37,7 +36,7 @@ internal static class GainMark
             return kept;
         Int128 gain = WholeMark.In(database, folder) is { } whole ? OfFile(database, folder, whole)
             : BalanceMark.In(database, folder) is { } rows ? OfRows(database, folder, rows)
-            : OfPages(database, accounts);
+            : OfPages(database, folder, accounts);
         Span<byte> bytes = stackalloc byte[Size];
         bytes[0] = Version;
         BinaryPrimitives.WriteInt128LittleEndian(bytes[1..], gain);
@@ -51,8 +50,7 @@ internal static class GainMark
     {
         Int128 gain = 0;
         using var file = new AccountFile(folder, mark, database);
-        // Nonces follow the balances.
-        file.Visit((first, words) => gain += Of(words[..(int)Math.Clamp(mark.Accounts.Count - first, 0, words.Length)], mark.Accounts));
+        file.Visit((first, words) => gain += Of(first, words, mark.Accounts));
         return gain;
     }
 
@@ -71,21 +69,18 @@ internal static class GainMark
             folder, 0, $"the state store is damaged: its balances have hash {hash:x16}, but the node recorded {mark.Hash:x16}");
     }
 
-    private static Int128 OfPages(IKeyValueReader database, AccountSettings accounts)
+    private static Int128 OfPages(IKeyValueReader database, string folder, AccountSettings accounts)
     {
         Int128 gain = 0;
-        database.Visit(PageKey.First, PageKey.End, (_, page) =>
-        {
-            gain += Of(MemoryMarshal.Cast<byte, long>(page), accounts);
-            return true;
-        });
-        return gain;
+        return StoredPages.TryVisit(database, accounts, (first, words) => gain += Of(first, words, accounts)) ? gain
+            : throw new CorruptStoreException(folder, 0, $"the stored balances do not match {accounts.Count} accounts");
     }
 
-    private static Int128 Of(ReadOnlySpan<long> balances, AccountSettings accounts)
+    /// <summary>Nonces follow the balances, and are left out.</summary>
+    private static Int128 Of(long first, ReadOnlySpan<long> words, AccountSettings accounts)
     {
         Int128 gain = 0;
-        foreach (long balance in balances)
+        foreach (long balance in words[..(int)Math.Clamp(accounts.Count - first, 0, words.Length)])
             gain += (Int128)balance - accounts.InitialBalance;
         return gain;
     }

@@ -18,10 +18,10 @@ internal sealed class GenesisWriter : IStateWriter
     private long _stagedBytes;
     private bool _hasFilledCommit;
 
-    private GenesisWriter(StoreAccess store, int rowSize)
+    private GenesisWriter(StoreAccess store, int rowSize, int width)
     {
         NodeConstants constants = store.Folder.Machine.Constants;
-        (_database, _rows) = (store.Database, new RowWriter(store.Database, rowSize, constants));
+        (_database, _rows) = (store.Database, new RowWriter(store.Database, rowSize, width, constants));
         _bytesPerCommit = constants.Of(NodeConstant.RowCommitBytes, BytesPerCommit);
     }
 
@@ -30,11 +30,11 @@ internal sealed class GenesisWriter : IStateWriter
     public static void Run(StoreAccess store, StoredApplication application)
     {
         (IKeyValueDatabase database, StateStoreSettings settings) = (store.Database, store.Settings);
-        AccountSettings accounts = application.Accounts with { HasNonces = false };
-        int rowSize = settings.AccountsOnDisk is null ? AccountRow.MinSize : Math.Max(AccountRow.MinSize, settings.RowSize);
+        AccountSettings accounts = settings.AccountsOnDisk ?? application.Accounts with { HasNonces = false };
+        int rowSize = AccountRow.SizeOf(accounts, settings.AccountsOnDisk is null ? 0 : settings.RowSize);
         BalanceLayout.DropRows(database, RecordKey.First, RecordKey.End);
         BalanceLayout.Rows(database, store.Folder, accounts, rowSize, settings.AccountsOnDisk is null ? 0 : settings.RowsAtStart);
-        var writer = new GenesisWriter(store, rowSize);
+        var writer = new GenesisWriter(store, rowSize, accounts.Width);
         try
         {
             application.Genesis!.WriteTo(writer);
@@ -53,7 +53,7 @@ internal sealed class GenesisWriter : IStateWriter
     }
 
     /// <inheritdoc/>
-    public void SetAccount(int account, long value) => _rows.Put(0, account, value);
+    public void SetAccount(int account, long value) => _rows.Put(0, account, new AccountValue(value));
 
     /// <inheritdoc/>
     public void PutRecord(string key, ReadOnlySpan<byte> value)

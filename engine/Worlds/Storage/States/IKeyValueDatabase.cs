@@ -6,11 +6,11 @@ public interface IKeyValueDatabase : IKeyValueReader
     /// <summary>The memory that the database holds; null if it does not tell.</summary>
     StoreMemory? Memory() => null;
 
-    /// <summary>Looks up numbers: the first eight bytes of each value, little-endian.</summary>
+    /// <summary>Looks up the numbers at the start of values: eight bytes each, little-endian.</summary>
     /// <param name="keys">The keys, ascending and concatenated.</param>
     /// <param name="keySize">Size of a key, bytes.</param>
-    /// <param name="numbers">Receives the numbers, in the order of the keys.</param>
-    /// <param name="absent">The number to return for a missing key.</param>
+    /// <param name="numbers">Receives equally many numbers for each key, in the order of the keys.</param>
+    /// <param name="absent">The first number of a missing key; its other numbers are 0.</param>
     /// <returns>What the lookups read from disk.</returns>
     LookupCost ReadNumbers(ReadOnlySpan<byte> keys, int keySize, Span<long> numbers, long absent);
 
@@ -25,9 +25,9 @@ public interface IKeyValueDatabase : IKeyValueReader
         return default;
     }
 
-    /// <summary>Looks up one such number without ever waiting for the disk.</summary>
-    /// <returns>Null unless write buffers and cache answer it. Errors are left to <see cref="ReadNumbers"/>.</returns>
-    long? ReadCachedNumber(ReadOnlySpan<byte> key, long absent) => null;
+    /// <summary>Looks up the numbers of one key without ever waiting for the disk.</summary>
+    /// <returns>False unless write buffers and cache answer it. Errors are left to <see cref="ReadNumbers"/>.</returns>
+    bool TryReadCachedNumbers(ReadOnlySpan<byte> key, Span<long> numbers, long absent) => false;
 
     /// <summary>At least which share of its size data like a sample takes on disk, from 0 to 1.</summary>
     double StoredShare(ReadOnlySpan<byte> sample) => 1;

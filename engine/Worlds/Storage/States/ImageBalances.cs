@@ -4,29 +4,29 @@ using Aurigraph.Node.Ledger;
 
 namespace Aurigraph.Storage.States;
 
-/// <summary>The balances in a snapshot of a database, which holds them in rows or in pages.</summary>
+/// <summary>The accounts in a snapshot of a database, which holds them in rows or in pages.</summary>
 /// <param name="image">The snapshot, which its owner disposes of.</param>
 /// <param name="accounts">The number of accounts, and the balance of those that are not stored.</param>
 /// <param name="generation">The generation of the valid rows; null for pages.</param>
 internal sealed class ImageBalances(IKeyValueReader image, AccountSettings accounts, byte? generation) : IImageAccounts
 {
     /// <inheritdoc/>
-    public long Length => accounts.Count * sizeof(long);
+    public long Length => accounts.Words * sizeof(long);
 
     /// <inheritdoc/>
     public void Read(long offset, Span<byte> part)
     {
-        long first = offset / sizeof(long);
-        long end = (offset + part.Length + sizeof(long) - 1) / sizeof(long);
-        long[] balances = new long[end - first];
-        Array.Fill(balances, accounts.InitialBalance);
+        // Rows are read whole.
+        int width = generation is null ? 1 : accounts.Width, unit = width * sizeof(long);
+        long first = offset / unit, end = (offset + part.Length + unit - 1) / unit;
+        long[] numbers = new long[(end - first) * width];
         if (generation is { } rows)
-            ReadRows(rows, first, balances);
+            ReadRows(rows, first, end, numbers);
         else
-            ReadPages(first, balances);
+            StoredPages.Read(image, accounts, first, numbers);
         if (!BitConverter.IsLittleEndian)
-            BinaryPrimitives.ReverseEndianness(balances, balances);
-        MemoryMarshal.AsBytes(balances.AsSpan()).Slice((int)(offset % sizeof(long)), part.Length).CopyTo(part);
+            BinaryPrimitives.ReverseEndianness(numbers, numbers);
+        MemoryMarshal.AsBytes(numbers.AsSpan()).Slice((int)(offset % unit), part.Length).CopyTo(part);
     }
 
     /// <inheritdoc/>
@@ -35,24 +35,15 @@ internal sealed class ImageBalances(IKeyValueReader image, AccountSettings accou
         // It holds nothing of its own.
     }
 
-    private void ReadRows(byte rows, long first, long[] balances) =>
-        image.Visit(AccountKey.Of(rows, first), AccountKey.Of(rows, first + balances.Length), (key, row) =>
+    private void ReadRows(byte rows, long first, long end, long[] numbers)
+    {
+        int width = accounts.Width;
+        for (int at = 0; at < numbers.Length; at += width)
+            numbers[at] = accounts.InitialBalance;
+        image.Visit(AccountKey.Of(rows, first), AccountKey.Of(rows, end), (key, row) =>
         {
-            balances[AccountKey.AccountOf(key) - first] = AccountRow.BalanceOf(row);
+            AccountRow.Read(row, numbers.AsSpan((int)(AccountKey.AccountOf(key) - first) * width, width));
             return true;
         });
-
-    private void ReadPages(long first, long[] balances)
-    {
-        byte[] key = new byte[PageKey.Size];
-        for (int done = 0; done < balances.Length;)
-        {
-            (long page, long skipped) = Math.DivRem(first + done, AccountBook.PageSize);
-            int count = (int)Math.Min(AccountBook.PageSize - skipped, balances.Length - done);
-            PageKey.Write(key, (int)page);
-            if (image.Get(key) is { } stored)
-                MemoryMarshal.Cast<byte, long>(stored.AsSpan()).Slice((int)skipped, count).CopyTo(balances.AsSpan(done));
-            done += count;
-        }
     }
 }

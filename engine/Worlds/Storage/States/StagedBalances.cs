@@ -1,4 +1,3 @@
-using System.Buffers.Binary;
 using Aurigraph.Node.Ledger;
 using Aurigraph.Units;
 
@@ -14,8 +13,9 @@ namespace Aurigraph.Storage.States;
 internal sealed class StagedBalances(
     IKeyValueDatabase database, AccountSettings accounts, int rowSize, long rowsAtStart = 0, NodeConstants? constants = null)
 {
-    private readonly byte[] _cut = new byte[sizeof(long)];
-    private readonly RowWriter _rows = new(database, rowSize, constants);
+    private readonly byte[] _cut = new byte[accounts.Width * sizeof(long)];
+    private readonly long[] _numbers = new long[accounts.Width];
+    private readonly RowWriter _rows = new(database, rowSize, accounts.Width, constants);
     private byte _generation;
     private long _received;
     private long _written;
@@ -25,7 +25,7 @@ internal sealed class StagedBalances(
     /// <summary>Stages the next part of the balances.</summary>
     /// <param name="generation">The generation of the new rows.</param>
     /// <param name="offset">Bytes received before this part; 0 starts over.</param>
-    /// <param name="balances">The part; it may begin and end within a balance.</param>
+    /// <param name="balances">The part; it may begin and end within a number.</param>
     /// <returns>Bytes that it has written already, without a sync.</returns>
     public long Add(byte generation, long offset, ReadOnlySpan<byte> balances)
     {
@@ -35,16 +35,16 @@ internal sealed class StagedBalances(
         if (offset != _received)
             throw new ArgumentException($"A part of a snapshot's balances begins at byte {offset}, but {_received} bytes were received.",
                 nameof(offset));
-        // A part can end within a balance, so collect the bytes of each.
+        // A part can end within an account, so collect the bytes of each.
         while (!balances.IsEmpty)
         {
-            int at = (int)(_received % sizeof(long));
-            int taken = Math.Min(sizeof(long) - at, balances.Length);
+            int at = (int)(_received % _cut.Length);
+            int taken = Math.Min(_cut.Length - at, balances.Length);
             balances[..taken].CopyTo(_cut.AsSpan(at));
             balances = balances[taken..];
             _received += taken;
-            if (_received % sizeof(long) == 0)
-                Put((_received / sizeof(long)) - 1, BinaryPrimitives.ReadInt64LittleEndian(_cut));
+            if (_received % _cut.Length == 0)
+                Put((_received / _cut.Length) - 1);
         }
         return _written;
     }
@@ -57,9 +57,9 @@ internal sealed class StagedBalances(
     /// accounts started with.</exception>
     public ulong Complete(string folder, LogIndex applied)
     {
-        if (_received != accounts.Count * sizeof(long))
+        if (_received != accounts.Words * sizeof(long))
             throw Unfit(
-                folder, applied, $"has {_received} bytes of balances, but {accounts.Count} accounts need {accounts.Count * sizeof(long)}");
+                folder, applied, $"has {_received} bytes of balances, but {accounts.Count} accounts need {accounts.Words * sizeof(long)}");
         if (accounts.ExpectedTotal is { } expected && _total != expected)
             throw Unfit(folder, applied, $"has balances that add up to {_total}, but the accounts started with {expected}");
         _received = 0;
@@ -76,12 +76,14 @@ internal sealed class StagedBalances(
         database.ClearNow(AccountKey.Of(generation, 0), AccountKey.EndOf(generation));
     }
 
-    private void Put(long account, long balance)
+    private void Put(long account)
     {
-        _total += balance;
-        if (balance == accounts.InitialBalance && account >= rowsAtStart)
+        AccountRow.Read(_cut, _numbers);
+        var state = AccountValue.Of(_numbers);
+        _total += state.Balance;
+        if (state == new AccountValue(accounts.InitialBalance) && account >= rowsAtStart)
             return;
-        _hash += BalanceHash.Of(accounts, account, balance);
-        _written += _rows.Put(_generation, account, balance);
+        _hash += BalanceHash.Of(accounts, account, state.Balance);
+        _written += _rows.Put(_generation, account, state);
     }
 }

@@ -17,6 +17,7 @@ public static class NetworkTerms
 {
     private const int WholeSize = 8;
     private const int TermSize = 2;
+    private const int NonceTerm = 8;
     private const int ApplicationTerm = 11;
 
     private static readonly (string Keys, Func<ExperimentDefinition, FormattableString> Value)[] Terms =
@@ -49,6 +50,14 @@ public static class NetworkTerms
         return digest;
     }
 
+    /// <summary>Reads the rule for nonces from the digest of another side.</summary>
+    internal static NonceRule NoncesIn(ReadOnlySpan<byte> digest)
+    {
+        Span<byte> any = stackalloc byte[TermSize];
+        Hash(nameof(NonceRule.Any), any);
+        return digest[PlaceOf(NonceTerm)].SequenceEqual(any) ? NonceRule.Any : NonceRule.Ordered;
+    }
+
     private static string InitialRecords(ExperimentDefinition experiment) =>
         experiment.SetUp.Records > 0 ? FormattableString.Invariant($" {experiment.Workload.Accounts.Records}") : "";
 
@@ -62,6 +71,9 @@ public static class NetworkTerms
         if (applicationHere != applicationThere && !termThere.SequenceEqual(here.Span[PlaceOf(ApplicationTerm)]))
             return $"runs {(isUntold ? "another application or version" : LedgerSettings.Describe(applicationThere))}, but this side "
                 + $"runs {LedgerSettings.Describe(applicationHere)}: start both with the same program and the same `application`";
+        if (NoncesIn(here.Span) != NoncesIn(there.Span))
+            return $"has `storage.nonces: {(NoncesIn(there.Span) == NonceRule.Any ? "any" : "ordered")}`, but this side has the other rule: "
+                + "use the rule that the ledger began with. A new node that has started with the wrong one needs an empty folder again";
         string[] keys = [.. Terms.Where((_, i) => !here.Span[PlaceOf(i)].SequenceEqual(there.Span[PlaceOf(i)])).Select(t => t.Keys)];
         return $"runs another scenario (digest {Convert.ToHexStringLower(here.Span[..4])}.. here, "
             + $"{Convert.ToHexStringLower(there.Span[..4])}.. there){(keys.Length > 0 ? ", which differs in " : "")}"
