@@ -47,7 +47,7 @@ public sealed class OutcomeFinderTests
         Execute(Given.B1, Paid, new(3, 2, 1, 0));
 
         (long, ulong?)[] expected = [(40, 100), (161, null), (99, 0)];
-        Assert.Equal(expected, Enumerable.Range(1, 3).Select(account => _book.Read(account)).Select(account => (account.Balance, account.LastNonce)));
+        Assert.Equal(expected, Enumerable.Range(1, 3).Select(a => (_book.Read(a).Balance, _book.Read(a).LastNonce)));
     }
 
     private TransferResult[] Execute(NodeId origin, params Transfer[] transfers)

@@ -108,8 +108,8 @@ internal sealed class StartedCopy
     private ulong HashOfRows()
     {
         long[] accounts = [.. Enumerable.Range(0, (int)Accounts.Count).Select(account => (long)account)];
-        long[] balances = new long[accounts.Length];
+        long[] balances = new long[accounts.Length * Accounts.Width];
         Storage.State.Balances!.Read(accounts, balances, ActorRefs.Nobody, balances);
-        return accounts.Aggregate(0UL, (sum, account) => sum + BalanceHash.Of(Accounts, account, balances[account]));
+        return accounts.Aggregate(0UL, (sum, account) => sum + BalanceHash.Of(Accounts, account, balances[account * Accounts.Width]));
     }
 }

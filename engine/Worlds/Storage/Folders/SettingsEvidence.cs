@@ -179,7 +179,12 @@ internal sealed class SettingsEvidence(StorePath path, LedgerSettings wanted, St
     {
         long? count = (WholeMark.In(database, folder)?.Accounts ?? BalanceMark.In(database, folder)?.Accounts)?.Count;
         long atLeast = 0;
-        if (count is null && !wanted.Accounts.HasNonces)
+        if (count is null && wanted.Accounts.HasNonces)
+        {
+            if (!StoredPages.TryVisit(database, wanted.Accounts, (_, _) => { }))
+                throw Refusal(_batches.OtherAccounts("the stored balances belong to another number of accounts"));
+        }
+        else if (count is null)
         {
             database.Visit(PageKey.First, PageKey.End, (key, page) =>
             {
