@@ -31,7 +31,7 @@ consensus:
 
 batching: { policy: waiting, underWay: 512, maxBytes: 1MB }
 
-storage: { engine: memory }
+storage: { engine: memory, nonces: any }
 crypto: { scheme: none }
 
 costs:

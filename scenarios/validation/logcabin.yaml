@@ -32,7 +32,7 @@ consensus:
 
 batching: { policy: waiting, underWay: 1, maxBytes: 1MB }
 
-storage: { engine: memory }
+storage: { engine: memory, nonces: any }
 crypto: { scheme: none }
 
 costs:

@@ -12,7 +12,7 @@ deployment:
     - { role: business, region: eu-central, cores: 2, memory: 1GB }
 network: wan-3-regions
 consensus: { electionTimeout: 1s, heartbeat: 200ms }
-storage: { cache: 32MB, writeBuffer: 16MB }
+storage: { cache: 32MB, writeBuffer: 16MB, nonces: any }
 workload:
   accounts: { count: 10K, skew: none }
   stages: [ { rate: 200/s, for: rest } ]

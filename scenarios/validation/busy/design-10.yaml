@@ -12,7 +12,7 @@ deployment:
 network: { nic: 25Gbps, default: { latency: 5ms }, local: { latency: 5ms, bandwidth: 25Gbps } }
 consensus: { electionTimeout: 2s, heartbeat: 200ms, dissemination: leader }
 batching: { maxDelay: 48ms }
-storage: { state: memory, cache: 8MB, writeBuffer: 16MB }
+storage: { state: memory, cache: 8MB, writeBuffer: 16MB, nonces: any }
 crypto: { scheme: none }
 costs: costs.yaml
 runtime: { start: cold }

@@ -12,7 +12,7 @@ deployment:
 network: { nic: 25Gbps, default: { latency: 2ms }, local: { latency: 2ms, bandwidth: 25Gbps } }
 consensus: { electionTimeout: 2s, heartbeat: 100ms, dissemination: parallel }
 batching: { maxDelay: 11ms }
-storage: { state: disk, cache: 32MB, writeBuffer: 16MB }
+storage: { state: disk, cache: 32MB, writeBuffer: 16MB, nonces: any }
 crypto: { scheme: ed25519 }
 costs: costs.yaml
 runtime: { start: cold }

@@ -12,7 +12,7 @@ deployment:
 network: { nic: 25Gbps, default: { latency: 2ms }, local: { latency: 2ms, bandwidth: 25Gbps } }
 consensus: { electionTimeout: 2s, heartbeat: 100ms, dissemination: parallel }
 batching: { maxDelay: 32ms }
-storage: { state: disk, cache: 8MB, writeBuffer: 16MB }
+storage: { state: disk, cache: 8MB, writeBuffer: 16MB, nonces: any }
 crypto: { scheme: none }
 costs: costs.yaml
 runtime: { start: cold }

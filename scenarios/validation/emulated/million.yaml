@@ -24,7 +24,7 @@ workload:
   transactionSize: 250B
   client: { protocol: grpc-batch, failover: true }
 crypto: { scheme: ed25519, verify: ingress }
-storage: { state: memory, accountSize: 125B, checkpointInterval: 1333ms, writeBuffers: 1 }
+storage: { state: memory, accountSize: 125B, checkpointInterval: 1333ms, writeBuffers: 1, nonces: any }
 costs: { base: epyc-milan-ssd, diskBandwidth: 4500MB/s, diskSyncLatency: 44us }  # NVMe; a SATA SSD has 1125MB/s and 89us
 faults:
   - { at: 1500ms, crash: leader, restartAfter: 220ms }

@@ -22,3 +22,4 @@ workload:
   mix: [ { name: update, share: 100%, writes: 0, records: { changes: 1, size: 1KB } } ]
   stages: [ { rate: 200/s, for: rest } ]
 faults: [ { at: 1s, crash: validator-3, restartAfter: 8s } ]
+storage: { nonces: any }

@@ -10,6 +10,6 @@ consensus: { electionTimeout: 500ms, heartbeat: 100ms }
 batching: { maxDelay: 20ms }
 mempool: { maxTransactions: 600 }
 crypto: { scheme: ecdsa-p256 }
-storage: { state: memory }
+storage: { state: memory, nonces: any }
 costs: costs.yaml
 workload: { accounts: { count: 1K }, stages: [ { rate: 15K/s, for: rest } ] }

@@ -13,7 +13,7 @@ deployment:
 network: { nic: 25Gbps, default: { latency: 10us }, local: { latency: 10us, bandwidth: 25Gbps } }
 consensus: { electionTimeout: 2s, heartbeat: 50ms, dissemination: leader }
 batching: { maxDelay: 66ms, maxTransactions: 200 }
-storage: { state: memory, cache: 32MB, writeBuffer: 8MB }
+storage: { state: memory, cache: 32MB, writeBuffer: 8MB, nonces: any }
 crypto: { scheme: none }
 costs: { base: costs.yaml, diskBandwidth: 5.72MB/s }
 runtime: { start: cold }

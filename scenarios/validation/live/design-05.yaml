@@ -12,7 +12,7 @@ deployment:
 network: { nic: 25Gbps, default: { latency: 5ms }, local: { latency: 5ms, bandwidth: 25Gbps } }
 consensus: { electionTimeout: 2s, heartbeat: 200ms, dissemination: parallel }
 batching: { maxDelay: 13ms }
-storage: { state: disk, cache: 32MB, writeBuffer: 16MB }
+storage: { state: disk, cache: 32MB, writeBuffer: 16MB, nonces: any }
 crypto: { scheme: ml-dsa-44 }
 costs: costs.yaml
 runtime: { start: cold }

@@ -12,7 +12,7 @@ deployment:
 network: { nic: 25Gbps, default: { latency: 10us }, local: { latency: 10us, bandwidth: 25Gbps } }
 consensus: { electionTimeout: 2s, heartbeat: 100ms, dissemination: parallel }
 batching: { maxDelay: 32ms, maxTransactions: 200 }
-storage: { state: disk, cache: 8MB, writeBuffer: 64MB }
+storage: { state: disk, cache: 8MB, writeBuffer: 64MB, nonces: any }
 crypto: { scheme: none }
 costs: { base: costs.yaml, diskReadIops: 1211/s }
 runtime: { start: cold }

@@ -12,7 +12,7 @@ deployment:
 network: { nic: 18.2Mbps, default: { latency: 10us }, local: { latency: 10us, bandwidth: 25Gbps } }
 consensus: { electionTimeout: 2s, heartbeat: 200ms, dissemination: parallel }
 batching: { maxDelay: 25ms, maxTransactions: 200 }
-storage: { state: memory, cache: 32MB, writeBuffer: 16MB }
+storage: { state: memory, cache: 32MB, writeBuffer: 16MB, nonces: any }
 crypto: { scheme: none }
 costs: costs.yaml
 runtime: { start: cold }

@@ -13,7 +13,7 @@ deployment:
 network: { nic: 25Gbps, default: { latency: 10us }, local: { latency: 10us, bandwidth: 25Gbps } }
 consensus: { electionTimeout: 2s, heartbeat: 100ms, dissemination: leader }
 batching: { maxDelay: 58ms, maxTransactions: 200 }
-storage: { state: disk, cache: 8MB, writeBuffer: 16MB }
+storage: { state: disk, cache: 8MB, writeBuffer: 16MB, nonces: any }
 crypto: { scheme: none }
 costs: { base: costs.yaml, diskReadIops: 1854/s }
 runtime: { start: cold }

@@ -12,7 +12,7 @@ deployment:
 network: { nic: 25Gbps, default: { latency: 10us }, local: { latency: 10us, bandwidth: 25Gbps } }
 consensus: { electionTimeout: 2s, heartbeat: 200ms, dissemination: parallel }
 batching: { maxDelay: 43ms, maxTransactions: 200 }
-storage: { state: memory, cache: 8MB, writeBuffer: 64MB }
+storage: { state: memory, cache: 8MB, writeBuffer: 64MB, nonces: any }
 crypto: { scheme: none }
 costs: { base: costs.yaml, diskBandwidth: 5.85MB/s }
 runtime: { start: cold }

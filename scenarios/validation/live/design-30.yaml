@@ -13,7 +13,7 @@ deployment:
 network: { nic: 25Gbps, default: { latency: 2ms }, local: { latency: 2ms, bandwidth: 25Gbps } }
 consensus: { electionTimeout: 2s, heartbeat: 200ms, dissemination: parallel }
 batching: { maxDelay: 42ms }
-storage: { state: memory, cache: 8MB, writeBuffer: 64MB }
+storage: { state: memory, cache: 8MB, writeBuffer: 64MB, nonces: any }
 crypto: { scheme: ed25519 }
 costs: costs.yaml
 runtime: { start: cold }

@@ -13,7 +13,7 @@ deployment:
 network: { nic: 22.6Mbps, default: { latency: 10us }, local: { latency: 10us, bandwidth: 25Gbps } }
 consensus: { electionTimeout: 2s, heartbeat: 100ms, dissemination: parallel }
 batching: { maxDelay: 46ms, maxTransactions: 200 }
-storage: { state: memory, cache: 8MB, writeBuffer: 64MB }
+storage: { state: memory, cache: 8MB, writeBuffer: 64MB, nonces: any }
 crypto: { scheme: none }
 costs: costs.yaml
 runtime: { start: cold }

@@ -12,7 +12,7 @@ deployment:
 network: { nic: 25Gbps, default: { latency: 10us }, local: { latency: 10us, bandwidth: 25Gbps } }
 consensus: { electionTimeout: 2s, heartbeat: 200ms, dissemination: parallel }
 batching: { maxDelay: 55ms, maxTransactions: 200 }
-storage: { state: disk, cache: 32MB, writeBuffer: 16MB }
+storage: { state: disk, cache: 32MB, writeBuffer: 16MB, nonces: any }
 crypto: { scheme: none }
 costs: { base: costs.yaml, diskReadIops: 573/s }
 runtime: { start: cold }

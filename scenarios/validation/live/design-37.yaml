@@ -12,7 +12,7 @@ deployment:
 network: { nic: 25Gbps, default: { latency: 2ms }, local: { latency: 2ms, bandwidth: 25Gbps } }
 consensus: { electionTimeout: 2s, heartbeat: 50ms, dissemination: leader }
 batching: { maxDelay: 11ms }
-storage: { state: disk, cache: 32MB, writeBuffer: 8MB }
+storage: { state: disk, cache: 32MB, writeBuffer: 8MB, nonces: any }
 crypto: { scheme: ed25519 }
 costs: costs.yaml
 runtime: { start: cold }

@@ -12,7 +12,7 @@ deployment:
 network: { nic: 25Gbps, default: { latency: 5ms }, local: { latency: 5ms, bandwidth: 25Gbps } }
 consensus: { electionTimeout: 2s, heartbeat: 50ms, dissemination: parallel }
 batching: { maxDelay: 21ms }
-storage: { state: memory, cache: 8MB, writeBuffer: 64MB }
+storage: { state: memory, cache: 8MB, writeBuffer: 64MB, nonces: any }
 crypto: { scheme: ed25519 }
 costs: costs.yaml
 runtime: { start: cold }

@@ -13,7 +13,7 @@ deployment:
 network: { nic: 28.8Mbps, default: { latency: 10us }, local: { latency: 10us, bandwidth: 25Gbps } }
 consensus: { electionTimeout: 2s, heartbeat: 200ms, dissemination: leader }
 batching: { maxDelay: 37ms, maxTransactions: 200 }
-storage: { state: memory, cache: 8MB, writeBuffer: 16MB }
+storage: { state: memory, cache: 8MB, writeBuffer: 16MB, nonces: any }
 crypto: { scheme: none }
 costs: costs.yaml
 runtime: { start: cold }

@@ -13,7 +13,7 @@ deployment:
 network: { nic: 25Gbps, default: { latency: 10us }, local: { latency: 10us, bandwidth: 25Gbps } }
 consensus: { electionTimeout: 2s, heartbeat: 200ms, dissemination: leader }
 batching: { maxDelay: 56ms }
-storage: { state: disk, cache: 8MB, writeBuffer: 64MB }
+storage: { state: disk, cache: 8MB, writeBuffer: 64MB, nonces: any }
 crypto: { scheme: none }
 costs: costs.yaml
 runtime: { start: cold }

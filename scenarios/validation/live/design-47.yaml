@@ -13,7 +13,7 @@ deployment:
 network: { nic: 25Gbps, default: { latency: 10us }, local: { latency: 10us, bandwidth: 25Gbps } }
 consensus: { electionTimeout: 2s, heartbeat: 50ms, dissemination: leader }
 batching: { maxDelay: 25ms, maxTransactions: 200 }
-storage: { state: disk, cache: 32MB, writeBuffer: 8MB }
+storage: { state: disk, cache: 32MB, writeBuffer: 8MB, nonces: any }
 crypto: { scheme: none }
 costs: { base: costs.yaml, diskReadIops: 1624/s }
 runtime: { start: cold }

@@ -12,7 +12,7 @@ deployment:
 network: { nic: 25Gbps, default: { latency: 10us }, local: { latency: 10us, bandwidth: 25Gbps } }
 consensus: { electionTimeout: 2s, heartbeat: 100ms, dissemination: parallel }
 batching: { maxDelay: 5ms }
-storage: { state: memory, cache: 8MB, writeBuffer: 8MB }
+storage: { state: memory, cache: 8MB, writeBuffer: 8MB, nonces: any }
 crypto: { scheme: ed25519 }
 costs: costs.yaml
 runtime: { start: cold }

@@ -13,7 +13,7 @@ deployment:
 network: { nic: 25Gbps, default: { latency: 5ms }, local: { latency: 5ms, bandwidth: 25Gbps } }
 consensus: { electionTimeout: 2s, heartbeat: 50ms, dissemination: leader }
 batching: { maxDelay: 18ms }
-storage: { state: disk, cache: 32MB, writeBuffer: 16MB }
+storage: { state: disk, cache: 32MB, writeBuffer: 16MB, nonces: any }
 crypto: { scheme: none }
 costs: costs.yaml
 runtime: { start: cold }

@@ -12,7 +12,7 @@ deployment:
 network: { nic: 25Gbps, default: { latency: 10us }, local: { latency: 10us, bandwidth: 25Gbps } }
 consensus: { electionTimeout: 2s, heartbeat: 200ms, dissemination: leader }
 batching: { maxDelay: 7ms }
-storage: { state: disk, cache: 32MB, writeBuffer: 8MB }
+storage: { state: disk, cache: 32MB, writeBuffer: 8MB, nonces: any }
 crypto: { scheme: none }
 costs: costs.yaml
 runtime: { start: cold }

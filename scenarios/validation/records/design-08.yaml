@@ -12,7 +12,7 @@ deployment:
 network: { nic: 25Gbps, default: { latency: 10us }, local: { latency: 10us, bandwidth: 25Gbps } }
 consensus: { electionTimeout: 2s, heartbeat: 100ms, dissemination: leader }
 batching: { maxDelay: 33ms, maxTransactions: 200 }
-storage: { state: memory, cache: 8MB, writeBuffer: 8MB }
+storage: { state: memory, cache: 8MB, writeBuffer: 8MB, nonces: any }
 crypto: { scheme: none }
 costs: { base: costs.yaml, diskBandwidth: 8.99MB/s, diskReadIops: 1966/s }
 runtime: { start: cold }

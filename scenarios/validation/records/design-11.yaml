@@ -12,7 +12,7 @@ deployment:
 network: { nic: 25Gbps, default: { latency: 10us }, local: { latency: 10us, bandwidth: 25Gbps } }
 consensus: { electionTimeout: 2s, heartbeat: 50ms, dissemination: leader }
 batching: { maxDelay: 25ms, maxTransactions: 200 }
-storage: { state: memory, cache: 8MB, writeBuffer: 8MB }
+storage: { state: memory, cache: 8MB, writeBuffer: 8MB, nonces: any }
 crypto: { scheme: none }
 costs: { base: costs.yaml, diskBandwidth: 15.96MB/s, diskReadIops: 1449/s }
 runtime: { start: cold }

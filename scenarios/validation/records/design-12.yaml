@@ -12,7 +12,7 @@ deployment:
 network: { nic: 25Gbps, default: { latency: 10us }, local: { latency: 10us, bandwidth: 25Gbps } }
 consensus: { electionTimeout: 2s, heartbeat: 200ms, dissemination: parallel }
 batching: { maxDelay: 55ms, maxTransactions: 200 }
-storage: { state: memory, cache: 16MB, writeBuffer: 8MB }
+storage: { state: memory, cache: 16MB, writeBuffer: 8MB, nonces: any }
 crypto: { scheme: none }
 costs: { base: costs.yaml, diskBandwidth: 13.31MB/s, diskReadIops: 2895/s }
 runtime: { start: cold }

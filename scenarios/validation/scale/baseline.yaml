@@ -69,6 +69,7 @@ runtime:
   pauses: none
   start: cold
 storage:
+  nonces: any
   engine: rocksdb
   state: disk
   cache: 200MB

@@ -70,6 +70,7 @@ runtime:
   pauses: none
   start: cold
 storage:
+  nonces: any
   engine: rocksdb
   state: disk
   cache: 200MB

@@ -37,5 +37,5 @@ consensus:
   maxAppendBytes: 1MB
   retainedEntries: 100K                 # --snapshot-count
 batching: { policy: waiting, underWay: 2, maxBytes: 1MB }
-storage: { engine: memory }
+storage: { engine: memory, nonces: any }
 crypto: { scheme: none }
