@@ -27,7 +27,7 @@ jobs:
       - name: Install
         env:
           FEED: ${{ vars.AURIGRAPH_FEED }}   # your feed or folder with the packed tool
-        run: dotnet tool install --global aurigraph-sim --version 0.6.0 --source "${FEED:?Set the variable AURIGRAPH_FEED}"
+        run: dotnet tool install --global aurigraph-sim --version 0.7.0 --source "${FEED:?Set the variable AURIGRAPH_FEED}"
 
       - name: Check
         run: aurigraph-sim check "$SCENARIO" --figures-within 2% --junit results/check.xml --quiet 2>&1 | tee check.log

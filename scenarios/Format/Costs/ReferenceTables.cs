@@ -18,7 +18,7 @@ public static class ReferenceTables
 
     /// <summary>This release, and the earlier ones whose cost tables still apply. That is judged from the changes to the node, and not
     /// measured. A release that changes the work for a transaction starts the list again.</summary>
-    internal static IReadOnlyList<string> ReleasesWithSameCosts { get; } = ["0.6.0"];
+    internal static IReadOnlyList<string> ReleasesWithSameCosts { get; } = ["0.6.0", "0.7.0"];
 
     /// <summary>The keys <c>version</c> and <c>machine</c> of the default table. It keeps its values when the node changes, because the
     /// factors that users have from <c>calibrate --quick</c> are relative to it.</summary>

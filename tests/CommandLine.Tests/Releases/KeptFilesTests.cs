@@ -9,9 +9,9 @@ namespace Aurigraph.CommandLine.Tests.Releases;
 /// <summary>The files that earlier releases wrote open whole. See tests/Releases/files.sh.</summary>
 public sealed class KeptFilesTests
 {
-    public static TheoryData<string> Releases => ["cbf01661", "5d65203d", "32976a76", "83907880", "7cd25d2c", "f3485a82"];
+    public static TheoryData<string> Releases => ["cbf01661", "5d65203d", "32976a76", "83907880", "7cd25d2c", "f3485a82", "19a29868"];
 
-    public static TheoryData<string> ReleasesWithHistory => ["5d65203d", "32976a76", "83907880", "7cd25d2c", "f3485a82"];
+    public static TheoryData<string> ReleasesWithHistory => ["5d65203d", "32976a76", "83907880", "7cd25d2c", "f3485a82", "19a29868"];
 
     [Theory]
     [MemberData(nameof(Releases))]

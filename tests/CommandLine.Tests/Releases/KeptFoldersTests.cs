@@ -34,6 +34,12 @@ public sealed class KeptFoldersTests
     private const string SixthWhole = "f3485a82/whole";
     private const string SixthUpgraded = "f3485a82/upgraded";
     private const string SixthRecords = "f3485a82/records";
+    private const string Seventh = "19a29868/cluster";
+    private const string SeventhWhole = "19a29868/whole";
+    private const string SeventhUpgraded = "19a29868/upgraded";
+    private const string SeventhRecords = "19a29868/records";
+    private const string SeventhAmended = "19a29868/amended";
+    private const string SeventhHeld = "19a29868/held";
 
     private static readonly NodeId Lagging = NodeId.Validator(3);
     private static readonly NodeId Origin = NodeId.Business(1);
@@ -56,6 +62,10 @@ public sealed class KeptFoldersTests
     [InlineData(Sixth)]
     [InlineData(SixthWhole)]
     [InlineData(SixthUpgraded)]
+    [InlineData(Seventh)]
+    [InlineData(SeventhWhole)]
+    [InlineData(SeventhUpgraded)]
+    [InlineData(SeventhHeld)]
     public async Task Log_and_archive_hold_every_transfer_and_some_come_after_the_checkpoint(string name)
     {
         var kept = KeptCluster.Read(name);
@@ -85,6 +95,10 @@ public sealed class KeptFoldersTests
     [InlineData(Sixth, false)]
     [InlineData(SixthWhole, false)]
     [InlineData(SixthUpgraded, false)]
+    [InlineData(Seventh, false)]
+    [InlineData(SeventhWhole, false)]
+    [InlineData(SeventhUpgraded, false)]
+    [InlineData(SeventhHeld, false)]
     public async Task All_nodes_reach_the_hashes_that_the_release_reported_and_go_on_alike(string name, bool executesAgain)
     {
         var kept = KeptCluster.Read(name);
@@ -117,6 +131,8 @@ public sealed class KeptFoldersTests
 
     [Theory]
     [InlineData(SixthRecords)]
+    [InlineData(SeventhRecords)]
+    [InlineData(SeventhAmended)]
     public async Task Every_record_has_the_value_that_the_release_reported_also_on_a_node_that_executes_the_whole_log(string name)
     {
         var kept = KeptCluster.Read(name);

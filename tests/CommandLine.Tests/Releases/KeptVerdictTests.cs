@@ -23,6 +23,12 @@ public sealed class KeptVerdictTests
     [InlineData("f3485a82/whole")]
     [InlineData("f3485a82/upgraded")]
     [InlineData("f3485a82/records")]
+    [InlineData("19a29868/cluster")]
+    [InlineData("19a29868/whole")]
+    [InlineData("19a29868/upgraded")]
+    [InlineData("19a29868/records")]
+    [InlineData("19a29868/amended")]
+    [InlineData("19a29868/held")]
     public async Task The_folders_of_a_release_are_intact_until_the_archive_is_lost(string name)
     {
         await using RunningNodes nodes = KeptCluster.Unpack(name);
