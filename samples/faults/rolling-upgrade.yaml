@@ -1,4 +1,5 @@
-# The nodes restart one after the other with the newest protocol version. Once all of them speak it, the network moves on to it.
+# The data folders have an older protocol version, and the nodes start one after the other with this release. Once the last of them runs,
+# the network moves on to the newest version and takes transactions. It keeps that version through a later restart.
 schema: aurigraph.sim/1
 name: rolling-upgrade
 warmup: 1s
@@ -11,16 +12,14 @@ deployment:
     - { role: slim, cores: 2, memory: 1GB }
 network: { default: { latency: 250us } }
 costs: skylake-2ghz
-simulation: { detail: full }
-live: { protocolVersion: 4 }
+simulation: { detail: full, storedProtocol: 4 }
 workload: { accounts: { count: 1K }, stages: [{ rate: 200/s, for: rest }] }
 safety: { liveness: on }
 faults:
-  - { at: 2s, crash: validator-1, restartAfter: 300ms, upgrade: true }
-  - { at: 3s, crash: validator-2, restartAfter: 300ms, upgrade: true }
-  - { at: 4s, crash: validator-3, restartAfter: 300ms, upgrade: true }
-  - { at: 5s, crash: business-1, restartAfter: 300ms, upgrade: true }
-  - { at: 6s, crash: slim-1, restartAfter: 300ms, upgrade: true }
+  - { at: 0s, crash: validator-3 }
+  - { at: 0s, crash: slim-1 }
+  - { at: 2s, restart: validator-3 }
+  - { at: 3s, restart: slim-1 }
+  - { at: 5s, crash: business-1, restartAfter: 300ms }
 thresholds:
   - lost == 0
-  - health.restarts == 5

@@ -59,7 +59,7 @@ internal sealed class ScenarioOverride
 
     private SourceNode SetAndNote(SourceNode root, SourceNode value)
     {
-        string path = string.Join('.', _segments.Select(RenamedKeys.Current)).Replace(".[", "[", StringComparison.Ordinal);
+        string path = string.Join('.', _segments).Replace(".[", "[", StringComparison.Ordinal);
         _context.Overrides.Add((path, value));
         return Set(root, 0, value) ?? root;
     }
@@ -89,8 +89,7 @@ internal sealed class ScenarioOverride
         if (map is null)
             return null;
         List<MappingEntry> entries = [.. map.Entries];
-        string name = RenamedKeys.Current(segment);
-        int index = entries.FindIndex(e => RenamedKeys.Current(e.Key.Text) == name);
+        int index = entries.FindIndex(e => e.Key.Text == segment);
         SourceNode? inner = Set(index < 0 ? null : map.Entries[index].Value, depth + 1, value);
         if (inner is null)
             return null;

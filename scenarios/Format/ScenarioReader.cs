@@ -62,7 +62,7 @@ public static class ScenarioReader
     {
         ReadContext context = new(new ScenarioErrors(), new PartFiles(Catalog.BuiltIn));
         SourceNode? node = YamlTree.Load(text, new SourceFile("scenario", null), context.Errors);
-        return node is null ? null : ResolvedScenario.Of(node, context)?.Experiment;
+        return node is null ? null : ResolvedScenario.Of(StoredScenario.Converted(node, context), context)?.Experiment;
     }
 
     /// <summary>Reads a file that must not refer to other files, with overrides that must not either.</summary>
@@ -92,7 +92,7 @@ public static class ScenarioReader
                 ? e with { Message = $"{e.Message}; a scenario starts with `{ScenarioKeys.Schema.Name}: {ScenarioKeys.FormatName}`" }
                 : e)]);
         }
-        node = change(node, context);
+        node = change(StoredScenario.Converted(node, context), context);
         if (ResolvedScenario.Of(node, context) is not { } resolved)
             return Failed(errors.ToList());
         (KeyValues root, ExperimentDefinition experiment) = (resolved.Root, resolved.Experiment);

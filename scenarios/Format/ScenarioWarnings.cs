@@ -1,6 +1,7 @@
 using Aurigraph.Experiment;
 using Aurigraph.Scenarios.Advice;
 using Aurigraph.Scenarios.Shapes;
+using Aurigraph.Units;
 
 namespace Aurigraph.Scenarios;
 
@@ -21,6 +22,9 @@ internal static class ScenarioWarnings
         ObserverAdvice.Give(root, warnings);
         LoadAdvice.Give(experiment, root, warnings);
         FaultAdvice.Give(experiment, warnings);
+        warnings.When(experiment.Live.ProtocolVersion < PeerVersions.Oldest, "scenario.old-protocol",
+            $"This release no longer speaks protocol version {experiment.Live.ProtocolVersion}, so simulations use version " +
+            $"{PeerVersions.Oldest}, and real nodes refuse to start. Remove `live.protocolVersion`.");
         return warnings.Warnings;
     }
 }

@@ -29,7 +29,6 @@ public sealed class MixTests
     [InlineData("{name: a, share: 100%, reads: 9}", "workload.accounts.count=10", "[0].reads", "raise `workload.accounts.count`")]
     [InlineData("{name: a, share: 100%, hot: {accounts: 11, share: 1%}}", "workload.accounts.count=10", "[0].hot", "only 10")]
     [InlineData("{name: a, share: 100%, writes: 0, hot: {accounts: 1, share: 1%}}", "seed=1", "[0].hot", "raise `writes`")]
-    [InlineData("{name: a, share: 100%, cpu: 1us}", "live.protocolVersion=5", "", "protocol version 6")]
     public void A_wrong_mix_is_named_with_its_remedy(string kinds, string setting, string path, string words)
     {
         ScenarioError error = Assert.Single(Read(kinds, setting).Errors);

@@ -45,18 +45,6 @@ public class NodeCostTests
     public void A_table_of_another_node_gets_a_warning(string costs, string? code) =>
         Assert.Equal(code, Read(costs).Warnings.SingleOrDefault(w => w.Code.StartsWith("costs.", StringComparison.Ordinal))?.Code);
 
-    [Theory]
-    [InlineData("0.5.0", 7, 0.2)]
-    [InlineData("0.5.0", 6, 1.5)]
-    [InlineData("0.4.0", 6, 0.2)]
-    public void A_network_below_protocol_7_pays_for_SHA256_if_its_table_has_timed_BLAKE3(string release, int protocol, double ns)
-    {
-        ScenarioReading reading = Read($"costs={{ version: {release}, hashPerByte: 0.4ns, kernel: {{ sha256PerByte: 3ns }} }}",
-            $"live.protocolVersion={protocol}", "machine.coreSpeed=2");
-
-        Assert.Equal(ns, reading.Experiment!.Costs.HashPerByteNs, precision: 9);
-    }
-
     [Fact]
     public void A_cold_start_that_the_table_cannot_honour_gets_a_warning() =>
         Assert.Contains(Read("costs=free", "runtime.start=cold").Warnings, w => w.Code == "costs.without-node");

@@ -37,7 +37,6 @@ public sealed class RecordMixTests
     [InlineData(Changes, "workload.records.existing=0", "[0].records", "raise `workload.records.existing`")]
     [InlineData(Deletes, "workload.records.existing=0", "[0].records", "raise `workload.records.existing`")]
     [InlineData(Changes, "storage.engine=memory", "", "need a database")]
-    [InlineData(Changes, "live.protocolVersion=6", "", "protocol version 7")]
     public void Wrong_records_are_named_with_their_remedy(string kinds, string setting, string path, string words)
     {
         ScenarioError error = Assert.Single(Read(kinds, setting).Errors);

@@ -11,9 +11,6 @@ public sealed class ClientTraffic
     /// <summary>The name of each gateway in <c>deployment.infrastructure</c>.</summary>
     public const string GatewayName = "haproxy";
 
-    /// <summary>The header by which a gateway makes itself known when it asks whether a node is ready. Only 0.4.0 reads it.</summary>
-    public const string GatewayHeader = "Aurigraph-Gateway";
-
     /// <summary>Room for the fields of a message beside its transactions.</summary>
     public const int FieldBytes = 16;
 

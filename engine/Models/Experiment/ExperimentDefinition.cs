@@ -169,9 +169,6 @@ public sealed record ExperimentDefinition
             + "calls, so they miss deletions and values that are larger than their call. If your code writes more than this, describe "
             + "the load as a `workload.mix` with records." + EmptyLedgerCaveat();
 
-    /// <summary>The protocol version that the network must use before it takes the calls of the load.</summary>
-    public int VersionForCalls() => PeerVersions.ForCalls(RecordLimits().HasRecords);
-
     /// <summary>What writes the state that the ledger starts with; null if all accounts start alike, and there can be no records.</summary>
     public Genesis? Genesis() => Application is null || (!SetUp.SetsAccounts && !RecordLimits().HasRecords) ? null
         : new Genesis(new ScheduledApplication(Application, Schedule).At(1), Workload.Accounts.Count, Workload.Accounts.Records);

@@ -1,6 +1,7 @@
 using System.Reflection;
 using Akka.Actor;
 using Aurigraph.Node.Admission;
+using Aurigraph.Node.Agreement;
 using Aurigraph.Node.Batching;
 using Aurigraph.Node.Consensus;
 using Aurigraph.Node.Dissemination;
@@ -20,25 +21,22 @@ internal sealed class NodeActor : UntypedActor
     private readonly NodeSettings _settings;
     private readonly NodePorts _ports;
     private readonly NodeLink _link;
+    private readonly NetworkAgreement? _agreement;
 
     public NodeActor(NodeSettings settings, NodePorts ports, NodeLink link, PeerProtocols? peers)
     {
         _settings = settings;
         _ports = ports;
         _link = link;
-        link.Agreement = peers?.Agreement;
+        _agreement = peers?.Agreement;
         if (settings.IsOrigin)
         {
             link.Origin = Context.ActorOf(Actors.Of(() => new OriginActor(settings, ports, link)), "origin");
             IActorRef batching = Context.ActorOf(
-                Actors.Of(() => new BatchingActor(settings, ports, link.Origin) { Agreement = link.Agreement, Progress = link.Progress }),
-                "batching");
+                Actors.Of(() => new BatchingActor(settings, ports, link.Origin) { Progress = link.Progress }), "batching");
             link.Batching = batching;
             var room = new AdmissionRoom(settings.Self, settings.Origin, ports.Memory);
-            var version = new VersionWait(needed => peers?.Agreement?.Uses(needed) ?? true, settings.Constants)
-            {
-                HasRecords = settings.Records.HasRecords,
-            };
+            var version = new VersionWait(() => _agreement?.AllowsTransactions ?? true, settings.Constants);
             link.Admission = Context.ActorOf(
                 Actors.Of(() => new AdmissionActor(settings, ports, room, batching) { Version = version }), "admission");
             link.Mempool = room; // Last, because other threads submit as soon as they find room.
@@ -57,10 +55,13 @@ internal sealed class NodeActor : UntypedActor
     /// <inheritdoc/>
     protected override void OnReceive(object message)
     {
-        if (message is DiskGeneration founded)
-            StartValidator(founded);
-        else
+        if (message is not DiskGeneration founded)
+        {
             Unhandled(message);
+            return;
+        }
+        StartValidator(founded);
+        _agreement?.Wake();
     }
 
     /// <summary>Starts the validator once the founders of its cluster are known; until then, starts the search for them.</summary>

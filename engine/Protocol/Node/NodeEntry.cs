@@ -1,6 +1,5 @@
 using Akka.Actor;
 using Aurigraph.Node.Admission;
-using Aurigraph.Node.Agreement;
 using Aurigraph.Node.Batches;
 using Aurigraph.Node.Consensus;
 using Aurigraph.Node.Events;
@@ -18,7 +17,6 @@ public sealed class NodeEntry : IAdmissionRoom
     private readonly NodeLink _link;
     private readonly NodeId _self;
     private readonly INodeProbe _probe;
-    private readonly SignatureRule _groupRule;
 
     /// <summary>Creates the entry points of a node. The node starts when its actor is created from <see cref="Props"/>.</summary>
     /// <param name="settings">The settings of the node.</param>
@@ -33,8 +31,7 @@ public sealed class NodeEntry : IAdmissionRoom
         NodePorts own = Peers is null ? ports
             : ports with { Probe = Peers, Witness = Peers.History ?? ports.Witness, Calls = Peers.Calls };
         _probe = own.Probe;
-        _groupRule = new SignatureRule(Peers?.Agreement, settings.Peers.NewestVersion);
-        Props = Actors.Of(() => new NodeActor(settings, own with { GroupRule = _groupRule }, link, Peers));
+        Props = Actors.Of(() => new NodeActor(settings, own, link, Peers));
     }
 
     /// <summary>Creates the node's actor.</summary>
@@ -48,10 +45,6 @@ public sealed class NodeEntry : IAdmissionRoom
 
     /// <summary>Receives messages from the network.</summary>
     public INetworkReceiver Receiver => (INetworkReceiver?)Peers ?? _link;
-
-    /// <summary>Whether whoever checks a signature before its submission must use <see cref="ITransactionVerifier.VerifyTogether"/>, to
-    /// give the node's own verdict. Once true, it stays true. Thread-safe.</summary>
-    public bool AdmitsByGroupRule() => _groupRule.AppliesToAdmission;
 
     /// <summary>Submits client transactions. The node must admit them (see <see cref="NodeSettings.IsOrigin"/>); one that has not started
     /// yet rejects them as unreachable. When the mempool is full, those without room are refused here, without a message to an

@@ -57,9 +57,6 @@ public static class IgnoredSettings
             "serving gRPC takes no CPU time or memory"),
         new("live.jaeger", e => e.Live.Services.Jaeger is not null, "spans cost the nodes no CPU time, memory or traffic"),
         new("live.postgres", e => e.Live.Services.Postgres is not null, "the export costs its node no CPU time, memory, reads or traffic"),
-        new("live.protocolVersion", e => e.Live.ProtocolVersion < ProtocolVersions.Newest && e.Simulation.Detail != SimulationDetail.Full,
-            "nodes have protocol versions only with `simulation.detail: full`. The key only switches off groups of signatures, and below 7 "
-                + "also the cheaper hash"),
         new("live.redis", e => e.Live.Services.Redis is not null, "statuses cost the nodes no CPU time, memory or traffic"),
         new("storage.engine", e => e.Storage.Engine == StateEngine.LevelDb,
             "only LevelDB's reads are modelled. Free memory serves them, and each miss reads `storage.readAhead`. The CPU costs and merges "

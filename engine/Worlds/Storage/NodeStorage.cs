@@ -1,4 +1,5 @@
 using Aurigraph.Experiment;
+using Aurigraph.Node.Agreement;
 using Aurigraph.Node.Ledger;
 using Aurigraph.Node.Membership;
 using Aurigraph.Node.Ports;
@@ -25,7 +26,7 @@ public sealed class NodeStorage : IAsyncDisposable
     private readonly ITimer _touchTimer;
 
     // The files that were there when the folder was opened, which made their names durable.
-    private readonly bool _foundProtocol;
+    private bool _foundProtocol;
     private readonly bool _foundSettings;
     private volatile AgreementFiles? _agreement;
 
@@ -64,8 +65,15 @@ public sealed class NodeStorage : IAsyncDisposable
     public long ArchiveEnd => _archive.Extent.LastIndex;
 
     /// <summary>Marks a new folder as belonging to a cluster that is already founded. Call it before the node starts.</summary>
+    /// <param name="protocolVersion">The version that the cluster uses.</param>
     /// <exception cref="StoreFailedException">The identity cannot be written.</exception>
-    public void PresetFounding() => _folder.SaveDiskGeneration(DiskGeneration.Preset);
+    public void PresetFounding(int protocolVersion)
+    {
+        VersionsFile.Write(_folder.Path, new StoredVersions(protocolVersion, protocolVersion));
+        _foundProtocol = true;
+        _folder.SaveDiskGeneration(DiskGeneration.Preset);
+        _folder.Touch(Parts());
+    }
 
     /// <summary>Whether the log holds the body of a batch, with or without an entry.</summary>
     public bool HasBody(BatchReference batch) => _log.HasBody(batch);

@@ -13,8 +13,6 @@ internal static class CostTableBuilder
     private const int MaxBases = 4;
     private const string DefaultBase = "reference";
 
-    private static readonly Version FirstWithBlake3 = new(0, 5, 0);
-
     /// <summary>Takes missing keys of a table from its base.</summary>
     public static void Complete(KeyValues table, KeyValues root, ReadContext context)
     {
@@ -37,8 +35,7 @@ internal static class CostTableBuilder
     /// <param name="machine">The target machine.</param>
     /// <param name="scheme">Signature scheme.</param>
     /// <param name="accountSize">Size of an account in the state, in bytes.</param>
-    /// <param name="protocolVersion">The protocol version at which the network is held; null for the newest.</param>
-    public static CostTable Build(KeyValues table, KeyValues machine, SignatureScheme scheme, double accountSize, int? protocolVersion)
+    public static CostTable Build(KeyValues table, KeyValues machine, SignatureScheme scheme, double accountSize)
     {
         double Ns(Key<Stated<double>> key) => table.Get(key).Value;
         var costs = new CostTable
@@ -57,7 +54,7 @@ internal static class CostTableBuilder
             VerifySignatureNs = VerifyCost(table, scheme)!.Value,
             VerifyGroupSpeedup = table.GetOr(CostKeys.VerifyGroupSpeedup, 1),
             HashConstantNs = Ns(CostKeys.HashConstant),
-            HashPerByteNs = HashPerByteNs(table, protocolVersion),
+            HashPerByteNs = Ns(CostKeys.HashPerByte),
             BatchPerTransactionNs = Ns(CostKeys.BatchPerTransaction),
             RequestPerTransactionNs = Ns(CostKeys.RequestPerTransaction),
             SerialPerTransactionNs = Ns(CostKeys.SerialPerTransaction),
@@ -85,17 +82,6 @@ internal static class CostTableBuilder
         };
         CostTable ofTarget = costs.OnCoresOfSpeed(machine.Get(NodeKeys.CoreSpeed), machine.Get(NodeKeys.CryptoSpeed));
         return WithStatements(ofTarget, table, machine.Get(NodeKeys.Uncertainty), scheme);
-    }
-
-    /// <summary>Older protocol versions hash with SHA-256. If a table has timed BLAKE3, only its kernel has the time of that.</summary>
-    private static double HashPerByteNs(KeyValues table, int? protocolVersion)
-    {
-        double stated = table.Get(CostKeys.HashPerByte).Value;
-        bool usesSha256 = protocolVersion < ProtocolVersions.WithBlake3;
-        bool hasTimedBlake3 = !table.Has(CostKeys.Software)
-            && Version.TryParse(table.GetOr(CostKeys.Version, null), out Version? release) && release >= FirstWithBlake3;
-        return usesSha256 && hasTimedBlake3 && table.TryGet(CostKeys.Kernel, out KeyValues? kernels)
-            ? Math.Max(stated, kernels.GetOr(KernelKeys.Sha256PerByte, 0)) : stated;
     }
 
     private static NodeCosts OfNode(KeyValues table)

@@ -35,8 +35,6 @@ internal static class ApplicationChecks
             return;
         if (MixChecks.TooLarge(experiment, mix.LargestSize) is { } error)
             Refuse(root, $"the application's largest kind does not fit: {error}", context);
-        if (experiment.Live.ProtocolVersion < experiment.VersionForCalls())
-            Refuse(root, $"the application needs protocol version {experiment.VersionForCalls()}; remove `live.protocolVersion`", context);
         if (experiment.Storage.Engine == StateEngine.Memory && experiment.Genesis() is not null)
             Refuse(root, "an application with records or a set-up needs a database; remove `storage.engine: memory`", context);
     }

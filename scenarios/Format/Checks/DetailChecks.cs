@@ -33,12 +33,15 @@ internal static class DetailChecks
         {
             if (WhyNotFull(experiment) is { } why)
                 context.Errors.Add(group!.At(SimulationKeys.Detail), group.PathOf(SimulationKeys.Detail), why);
+            if (experiment.Simulation is { Founding: true, StoredProtocol: not null })
+                context.Errors.Add(group!.At(SimulationKeys.StoredProtocol), group.PathOf(SimulationKeys.StoredProtocol),
+                    "a network that is being founded has stored nothing yet; remove this key, or `founding`");
             return;
         }
         Key[] ofFull =
         [
             SimulationKeys.SegmentSize, SimulationKeys.Irregular, SimulationKeys.DamagedBodies, SimulationKeys.Constants,
-            SimulationKeys.Founding,
+            SimulationKeys.Founding, SimulationKeys.StoredProtocol,
         ];
         foreach (Key key in ofFull.Where(key => group?.Has(key) == true))
             context.Errors.Add(group!.At(key), group.PathOf(key), NeedsFull);

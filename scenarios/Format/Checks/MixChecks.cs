@@ -1,7 +1,6 @@
 using Aurigraph.Applications.Mixes;
 using Aurigraph.Applications.Records;
 using Aurigraph.Experiment;
-using Aurigraph.Experiment.Faults;
 using Aurigraph.Scenarios.Building;
 using Aurigraph.Scenarios.Keys;
 using Aurigraph.Scenarios.Shapes;
@@ -57,13 +56,7 @@ internal static class MixChecks
     {
         if (Math.Abs(shares - 1) > ShareErrorMax)
             yield return Invariant($"the shares add up to {100 * shares:0.##} %; change them so that they add up to 100 %");
-        if (experiment.Live.ProtocolVersion < ProtocolVersions.WithCalls && !experiment.Faults.Any(f => f is CrashFault { Upgrades: true }))
-            yield return $"a mix needs protocol version {ProtocolVersions.WithCalls}; remove `live.protocolVersion`, or the mix";
-        if (!experiment.RecordLimits().HasRecords)
-            yield break;
-        if (experiment.Live.ProtocolVersion < ProtocolVersions.WithRecords)
-            yield return $"records need protocol version {ProtocolVersions.WithRecords}; remove `live.protocolVersion`, or the records";
-        if (experiment.Storage.Engine == StateEngine.Memory)
+        if (experiment.RecordLimits().HasRecords && experiment.Storage.Engine == StateEngine.Memory)
             yield return "records need a database; remove `storage.engine: memory`";
     }
 

@@ -1,6 +1,6 @@
 namespace Aurigraph.Scenarios.Costs;
 
-/// <summary>The reference cost tables of all releases. Each stays in the catalog under the release that introduced it.</summary>
+/// <summary>The reference cost tables in the catalog. Each has the name of the release that introduced it.</summary>
 public static class ReferenceTables
 {
     /// <summary>The name of the table that scenarios use by default.</summary>

@@ -39,8 +39,8 @@ internal static class CostKeys
         "What was far off when `calibrate --prometheus` checked the costs against the past of their network. Reports repeat it.")
         { DefaultNote = "none, unless `base` has it" };
     public static readonly Key<KeyValues> Kernel = new("kernel", KernelKeys.Group,
-        "Reference timings of that machine. `aurigraph-sim calibrate --quick` compares another machine with them. " +
-        "Runs use only `sha256PerByte`, if `live.protocolVersion` is below 7.") { DefaultNote = FromBase };
+        "Reference timings of that machine. `aurigraph-sim calibrate --quick` compares another machine with them.")
+        { DefaultNote = FromBase };
     public static readonly Key<double> MachineSpeed = new("machineSpeed", Quantities.Number.Between(0.001, 1_000),
         "Speed of that machine at which the CPU costs apply, as live runs measure it. Comparisons with live runs correct for " +
         "the difference.") { DefaultNote = "none, unless `base` has it" };

@@ -51,6 +51,13 @@ internal static class SimulationKeys
     {
         DefaultNote = "`false`",
     };
+    public static readonly Key<int> StoredProtocol = new("storedProtocol",
+        Quantities.Integer.Between(PeerVersions.Unagreed + 1, PeerVersions.Oldest - 1),
+        "With `detail: full`: an older protocol version that the data folders have stored when the run begins, as after a stop of the " +
+        "whole network for an upgrade. Transactions are refused until all nodes run. A `crash` at 0s works as with `founding`.")
+    {
+        DefaultNote = "none: the network uses a version of this release",
+    };
     public static readonly Key<bool> Closing = new("closing", new SwitchShape(),
         "With `safety.liveness: on`: whether the run waits for the end of the last fault, starts the nodes that are still down, and " +
         "sends a transaction of each kind to each admitting node. All of them must get their outcomes. `fuzz` sets this key.")
@@ -59,7 +66,8 @@ internal static class SimulationKeys
     };
 
     public static readonly GroupShape Group =
-        new("the simulation group", Detail, SegmentSize, Irregular, DamagedBodies, ChangedCalls, Constants, Founding, Closing);
+        new("the simulation group", Detail, SegmentSize, Irregular, DamagedBodies, ChangedCalls, Constants, Founding, StoredProtocol,
+            Closing);
 
     /// <summary>The settings that a group describes; the defaults without a group.</summary>
     public static SimulationSettings Settings(KeyValues? group) => group is null ? SimulationSettings.Default
@@ -72,6 +80,7 @@ internal static class SimulationKeys
             Constants = group.Has(Constants) && group.Get(Constants).Count > 0
                 ? new NodeConstants([.. group.Get(Constants).Select(item => item.Value)]) : NodeConstants.Usual,
             Founding = group.GetOr(Founding, false),
+            StoredProtocol = group.Has(StoredProtocol) ? group.Get(StoredProtocol) : null,
             Closing = group.GetOr(Closing, false),
         };
 }

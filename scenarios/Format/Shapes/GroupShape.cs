@@ -75,14 +75,9 @@ internal sealed class GroupShape : Shape<KeyValues>
         Dictionary<string, int> lines = new(map.Entries.Count, StringComparer.Ordinal);
         foreach (MappingEntry entry in map.Entries)
         {
-            string name = RenamedKeys.Current(entry.Key.Text);
+            string name = entry.Key.Text;
             string keyPath = KeyValues.Join(path, ScalarNode.Shorten(name));
             Key? key = Find(name);
-            if (name != entry.Key.Text)
-            {
-                context.Warnings.When(key is not null, "scenario.renamed-key",
-                    $"`{KeyValues.Join(path, entry.Key.Text)}` is now called `{name}`. The old name still works.");
-            }
             if (!lines.TryAdd(name, entry.Key.Line))
                 context.Errors.Add(entry.Key, keyPath, $"duplicate key; the first is in line {lines[name]}");
             else if (key is null) // Errors beyond the limit are only counted, and the search for a similar name is slow.
@@ -112,15 +107,7 @@ internal sealed class GroupShape : Shape<KeyValues>
     {
         JsonObject properties = [];
         foreach (Key key in Keys.Where(k => k.Support != Support.None))
-        {
             properties[key.Name] = KeySchema(key);
-            foreach (string former in RenamedKeys.FormerNames(key.Name))
-            {
-                JsonObject schemaOfFormer = KeySchema(key);
-                schemaOfFormer["deprecated"] = true;
-                properties[former] = schemaOfFormer;
-            }
-        }
         JsonObject schema = new() { ["type"] = "object", ["properties"] = properties, ["additionalProperties"] = false };
         JsonArray required = [.. Keys.Where(k => k.IsRequired).Select(k => (JsonNode)k.Name)];
         if (required.Count > 0)

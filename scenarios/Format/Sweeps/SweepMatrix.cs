@@ -52,8 +52,8 @@ internal sealed class SweepMatrix(string scenario, ReadContext context)
         return context.Errors.Count == before ? combinations : null;
     }
 
-    /// <summary>A path with today's names of its keys.</summary>
-    public static string PathOf(MappingEntry entry) => string.Join('.', entry.Key.Text.Trim().Split('.').Select(RenamedKeys.Current));
+    /// <summary>The path that an entry sets.</summary>
+    public static string PathOf(MappingEntry entry) => entry.Key.Text.Trim();
 
     private List<IReadOnlyList<MappingEntry>> Listed(SequenceNode list, int? samples)
     {

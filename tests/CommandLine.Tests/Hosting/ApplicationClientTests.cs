@@ -47,29 +47,6 @@ public sealed class ApplicationClientTests
         Assert.Equal((Outcome.Invalid, Earlier.Invalid), (copies[0].Executed.Outcome, copies[1].Executed.Earlier));
     }
 
-    [Fact]
-    public async Task Calls_without_keys_are_taken_while_a_node_that_is_down_holds_the_version_before_records()
-    {
-        string[] settings = [$"live.protocolVersion={PeerVersions.WithCalls}"];
-        await using var network = new ApplicationNetwork(3, settings);
-        network.Start(Tally.First, network.All);
-        await network.UntilReadyAsync(network.All);
-        await network.CallAsync(Tally.Count);
-        long last = await network.UntilEqualAsync(network.All);
-        await network.KillAsync(network.All);
-
-        // The first version, which needs no keys, executes the next entries too.
-        network.Execution = $"{{ earlierVersions: [ {{ version: 1, lastEntry: {last + 100} }} ] }}";
-        settings[0] = WithGrpc;
-        NodeId[] present = [NodeId.Validator(1), NodeId.Validator(2), Business];
-        network.Start(new KeyedTally(), present);
-        await network.UntilReadyAsync(present);
-
-        Assert.Equal("applied", await network.CallAsync(Tally.Count));
-        int version = (int)(await network.Operated.GetAsync(Business, "/api/v11/info"))!["protocol"]!["stateVersion"]!;
-        Assert.Equal(PeerVersions.WithCalls, version);
-    }
-
     private static byte[] CallOf(int kind, int signer, int nonce, int dataBytes)
     {
         var call = new Applications.Transaction { Kind = kind, Signer = signer, Writes = [signer], Data = new byte[dataBytes] };

@@ -49,17 +49,17 @@ internal sealed class ApplicationNetwork(int validators, params string[] setting
     }
 
     /// <summary>Starts all nodes with the first <see cref="Tally"/> on the previous release. If that is not built, this build stands in
-    /// for it at the protocol version before records.</summary>
+    /// for it.</summary>
     public void StartPreviousRelease()
     {
         string file = Write(Tally.First, name => Operated.WriteForAnyRelease(name, ScenarioOf(Tally.First)));
-        string[] standIn = [ApplicationProgram.ArgumentFor(Tally.First), "--set", $"live.protocolVersion={ProtocolVersions.WithCalls}"];
+        string standIn = ApplicationProgram.ArgumentFor(Tally.First);
         string[] options = [.. settings.SelectMany(setting => new[] { "--set", setting })];
         foreach (NodeId node in All)
         {
             Processes[node] = ApplicationProgram.OfPreviousRelease is { } program
                 ? Operated.Start(_containers[node], file, program, options)
-                : Operated.Start(_containers[node], file, ApplicationProgram.Path, [.. standIn, .. options]);
+                : Operated.Start(_containers[node], file, ApplicationProgram.Path, [standIn, .. options]);
         }
     }
 

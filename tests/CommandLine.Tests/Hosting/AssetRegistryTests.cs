@@ -31,7 +31,6 @@ public sealed class AssetRegistryTests : IDisposable
 
     [Theory]
     [InlineData("storage.engine=memory", "needs a database")]
-    [InlineData("live.protocolVersion=6", "needs protocol version 7")]
     [InlineData("application=payments", "the load uses no records")]
     public async Task A_scenario_that_cannot_have_records_is_refused(string setting, string cause) => Assert.Contains(
         cause, (await RunAsync(new AssetRegistry(), $"run assets.yaml --set {setting}")).Exits(2).Error, StringComparison.Ordinal);

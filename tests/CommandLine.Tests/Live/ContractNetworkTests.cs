@@ -68,9 +68,9 @@ public sealed class ContractNetworkTests
     }
 
     [Fact]
-    public async Task A_network_that_is_held_at_version_3_takes_code_on_no_port_and_passes_the_rehearsal()
+    public async Task A_new_network_passes_the_rehearsal_and_takes_no_code_on_the_port_of_drivers()
     {
-        await using RunningNodes nodes = await SmallNetwork.StartAsync("live.protocolVersion=3");
+        await using RunningNodes nodes = await SmallNetwork.StartAsync();
         var survey = new EndpointSurvey(nodes.Experiment);
         int size = (int)nodes.Experiment.Workload.TransactionSize.Bytes;
         byte[] transactions = new byte[2 * size];
@@ -84,9 +84,9 @@ public sealed class ContractNetworkTests
         await driver.Completion.WaitAsync(Patience);
 
         Assert.DoesNotContain(survey.Answers, a => !a.IsRight);
-        Assert.Single(survey.Answers, a => a.Status == 503);
+        Assert.Equal(2, survey.Answers.Count(a => a.Status == 202));
         Assert.Contains(nodes.Log, l => l.Contains("holds the deployment of a contract", StringComparison.Ordinal));
-        Assert.Equal(1, await nodes.SumAsync("aurigraph_transactions_admitted_total", First));
+        Assert.Equal(2, await nodes.SumAsync("aurigraph_transactions_admitted_total", First));
     }
 
     [Fact]

@@ -44,33 +44,6 @@ public sealed class LiveRunTests
     }
 
     [Fact]
-    public async Task Live_and_simulated_runs_reach_the_same_state_hash_in_ledger_version_2()
-    {
-        // A single validator never loses its leadership, and each transaction has its own batch: so the order is that of the arrivals on
-        // any machine. Version 3 would hash the content, which simulated transactions do not have.
-        string single = """
-            schema: aurigraph.sim/1
-            name: live
-            warmup: 1s
-            duration: 3s
-            drain: 60s
-            deployment: { containers: [ { role: validator, cores: 2, memory: 1GB }, { role: business, cores: 2, memory: 1GB }, { role: slim, cores: 2, memory: 1GB } ] }
-            batching: { maxTransactions: 1 }
-            storage: { cache: 16MB, writeBuffer: 8MB, dataSize: 1MB }
-            runtime: { base: 50MB }
-            node: { threads: 16 }
-            workload: { arrival: constant, accounts: { count: 1K, skew: none }, stages: [ { rate: 20/s, for: rest } ] }
-            """;
-        using var folder = ScenarioFolder.With("live.yaml", single);
-        (await folder.RunAsync("run", "live.yaml")).Exits(0);
-        string[] simulated = Hashes(LiveScenario.Summary(folder));
-        (await folder.RunAsProcessAsync("run", "live.yaml", "--live", "--in-process", "--set", "live.protocolVersion=4")).Exits(0);
-        JsonElement live = LiveScenario.Summary(folder);
-        LiveScenario.AllIsThere(live);
-        Assert.Equal(simulated, Hashes(live));
-    }
-
-    [Fact]
     public async Task Transactions_in_flight_at_the_end_of_a_run_do_not_count_as_lost()
     {
         using var folder = ScenarioFolder.With("live.yaml", LiveScenario.Text);
@@ -156,9 +129,4 @@ public sealed class LiveRunTests
         Assert.Equal(("memory", "business-container-1"), (summary.GetProperty("bottleneck").GetProperty("resource").GetString(),
             summary.GetProperty("bottleneck").GetProperty("where").GetString()));
     }
-
-    private static string[] Hashes(JsonElement summary) =>
-        [.. summary.GetProperty("nodes").EnumerateArray()
-            .Select(n =>
-                $"{n.GetProperty("id").GetString()} {n.GetProperty("appliedIndex").GetInt64()} {n.GetProperty("stateHash").GetString()}")];
 }

@@ -12,12 +12,11 @@ namespace Aurigraph.CommandLine.Tests.Live;
 public sealed class OverloadedNodeTests
 {
     [Theory]
-    [InlineData(50_000L, "")]
-    [InlineData(50_000L, "live: { protocolVersion: 4 }")]
-    [InlineData(1_000_000_000L, "")]
-    public async Task Each_transaction_that_was_due_is_acknowledged_rejected_or_counted_as_not_sent(long rate, string settings)
+    [InlineData(50_000L)]
+    [InlineData(1_000_000_000L)]
+    public async Task Each_transaction_that_was_due_is_acknowledged_rejected_or_counted_as_not_sent(long rate)
     {
-        using var folder = ScenarioFolder.With("live.yaml", Scenario(rate, settings));
+        using var folder = ScenarioFolder.With("live.yaml", Scenario(rate));
         await using RunningNodes nodes = await RunningNodes.StartAsync(folder["live.yaml"], 2);
         await nodes.LeaderAsync();
         var origin = NodeId.Business(1);
@@ -35,7 +34,7 @@ public sealed class OverloadedNodeTests
         Assert.Equal(driver.Acknowledged.Count, await nodes.SumAsync("aurigraph_transactions_admitted_total", origin));
     }
 
-    private static string Scenario(long rate, string settings) => $$"""
+    private static string Scenario(long rate) => $$"""
         schema: aurigraph.sim/1
         name: live
         warmup: 0s
@@ -47,6 +46,5 @@ public sealed class OverloadedNodeTests
         storage: { state: memory }
         crypto: { scheme: none }
         workload: { accounts: { count: 1K }, arrival: constant, stages: [ { rate: {{rate}}/s, for: rest } ] }
-        {{settings}}
         """;
 }

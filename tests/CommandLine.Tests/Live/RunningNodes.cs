@@ -151,6 +151,14 @@ internal sealed class RunningNodes : IAsyncDisposable
         await UntilAsync(async () => (string?)(await GetAsync(node, status))["status"] == "FINALIZED", $"{transaction} is final");
     }
 
+    /// <summary>Posts a transaction that must be refused for now, and returns the reply.</summary>
+    public async Task<string> RefusalAsync<T>(NodeId node, T transaction)
+    {
+        using HttpResponseMessage reply = await _client.PostAsJsonAsync(At(node, "/api/v11/transactions"), transaction);
+        Assert.Equal(System.Net.HttpStatusCode.ServiceUnavailable, reply.StatusCode);
+        return await reply.Content.ReadAsStringAsync();
+    }
+
     /// <summary>The sum of a metric over all labels and nodes.</summary>
     public async Task<double> SumAsync(string metric, params NodeId[] nodes)
     {

@@ -4,7 +4,6 @@ using System.Security.Cryptography;
 using System.Text.Json.Nodes;
 using Aurigraph.CommandLine.Tests.Running;
 using Aurigraph.Experiment;
-using Aurigraph.Live.Network;
 using Aurigraph.Live.Tests.Crypto.Edwards;
 using Aurigraph.Node.Transactions;
 using Aurigraph.Units;
@@ -41,10 +40,11 @@ public sealed class UpgradeTests(ITestOutputHelper output)
     private const string Mix = "[{name: swap, share: 90%, size: 100B, cpu: 50us, reads: 2}, {name: document, share: 10%, size: 2KB}]";
     private const string Snappy = "network: { compression: { codec: snappy, above: 1B }, messageBatching: { maxDelay: 2ms } }";
 
-    private static readonly int Previous = ProtocolVersions.Newest - 1;
-    private static readonly string[] Held = HeldAt(Previous);
     private static readonly string? OldProgram =
         Environment.GetEnvironmentVariable("AURIGRAPH_OLD_PROGRAM") is { Length: > 0 } file ? file : null;
+
+    public static string? Obstacle =>
+        OldProgram is null ? "This needs the previous release. Set AURIGRAPH_OLD_PROGRAM to the output of .ci/previous-release." : null;
 
     [Fact]
     [Trait("Suite", "promises")]
@@ -55,7 +55,7 @@ public sealed class UpgradeTests(ITestOutputHelper output)
 
         foreach (Container container in all)
             await network.RestartAsync([container], "mix.yaml");
-        await UntilVersionAsync(network, all, ProtocolVersions.Newest);
+        await UntilVersionAsync(network, all, PeerVersions.Newest);
         await network.ServesAsync("all nodes are upgraded");
 
         output.WriteLine(await network.AuditAsync(all));
@@ -63,15 +63,15 @@ public sealed class UpgradeTests(ITestOutputHelper output)
             (await network.VerifyAsync(container.Nodes[0], "mix.yaml")).Exits(ExitCode.Done);
     }
 
-    [Fact]
+    [Requires(typeof(UpgradeTests))]
     [Trait("Suite", "promises")]
-    public async Task A_signature_that_only_the_new_rule_accepts_is_refused_until_no_validator_would_refuse_it()
+    public async Task A_held_network_is_released_on_the_previous_release_and_then_upgraded_node_by_node()
     {
         await using var network = new OperatedNetwork(5);
         string signed = Scenario.Replace("scheme: none", "scheme: ed25519, verify: every-validator", StringComparison.Ordinal);
         IReadOnlyList<Container> all = network.WriteForAnyRelease("a.yaml", $"{WithCostsOfRelease(signed)}\nseed: 42");
         foreach (Container container in all)
-            network.Start(container, "a.yaml", OldProgram, HeldAt(ProtocolVersions.WithSignatureGroups - 1));
+            network.Start(container, "a.yaml", OldProgram, HeldAt(7));
         await network.UntilReadyAsync(all);
         await network.LoadAsync("a.yaml", all);
         string disputed = $$"""{"raw":"{{Convert.ToBase64String(DisputedTransfer())}}"}""";
@@ -80,9 +80,11 @@ public sealed class UpgradeTests(ITestOutputHelper output)
         foreach (Container container in all.Reverse())
         {
             Assert.Equal(HttpStatusCode.UnprocessableEntity, (await SubmitAsync()).Status);
-            await network.RestartAsync([container], "a.yaml");
+            await network.RestartAsync([container], "a.yaml", OldProgram);
         }
-        await UntilVersionAsync(network, all, ProtocolVersions.Newest);
+        await UntilVersionAsync(network, all, PeerVersions.Oldest);
+        foreach (Container container in all)
+            await network.RestartAsync([container], "a.yaml");
         (HttpStatusCode status, JsonNode? reply) = await SubmitAsync();
 
         Assert.Equal(HttpStatusCode.Accepted, status);
@@ -109,54 +111,50 @@ public sealed class UpgradeTests(ITestOutputHelper output)
         output.WriteLine(await network.AuditAsync(all));
     }
 
-    [Fact]
-    public async Task A_network_from_before_calls_takes_compression_at_once_and_a_mix_after_its_upgrade()
+    [Requires(typeof(UpgradeTests))]
+    [Trait("Suite", "promises")]
+    public async Task A_held_network_is_upgraded_by_stopping_all_nodes_and_then_takes_a_mix()
     {
         await using var network = new OperatedNetwork(6);
         IReadOnlyList<Container> all = network.WriteForAnyRelease("a.yaml", WithCostsOfRelease(WithArchive(Scenario)));
         foreach (Container container in all)
-            network.Start(container, "a.yaml", OldProgram, HeldAt(ProtocolVersions.WithCalls - 1));
+            network.Start(container, "a.yaml", OldProgram, HeldAt(5));
         await network.UntilReadyAsync(all);
         await network.LoadAsync("a.yaml", all);
+        await network.EndLoadAsync();
+        await network.StopAsync(all);
 
-        network.Write("mix.yaml", WithCallsAndSnappy(), "node.applyParallelism=2");
-        ConnectionException early = await Assert.ThrowsAsync<ConnectionException>(() => network.LoadAsync("mix.yaml", all));
-        Assert.Equal(RefusalKind.Version, early.Kind);
+        CommandOutcome held = (await network.Start(all[0], "a.yaml", null, HeldAt(5)).EndAsync()).Exits(ExitCode.Usage);
+        Assert.Contains("From an older protocol version", held.Error, StringComparison.Ordinal);
+        network.WriteForAnyRelease("mix.yaml", WithCallsAndSnappy());
         foreach (Container container in all)
-            await network.RestartAsync([container], "mix.yaml");
+            network.Start(container, "mix.yaml");
+        await network.UntilReadyAsync(all);
         await network.LoadAsync("mix.yaml", all);
-        await network.ServesAsync("clients send transfers and a mix");
+        await UntilVersionAsync(network, all, PeerVersions.Newest);
 
         output.WriteLine(await network.AuditAsync(all));
     }
 
-    [Fact]
-    public async Task A_new_protocol_version_loses_nothing_and_can_be_taken_back_until_the_last_node()
+    [Requires(typeof(UpgradeTests))]
+    public async Task A_node_with_an_empty_folder_does_not_move_a_partly_held_network_on()
     {
         await using var network = new OperatedNetwork(5);
-        IReadOnlyList<Container> all = network.Write("a.yaml", Scenario);
+        IReadOnlyList<Container> all = network.WriteForAnyRelease("a.yaml", WithCostsOfRelease(Scenario));
+        (Container replaced, Container held) = (all[2], all[^1]);
         foreach (Container container in all)
-            network.Start(container, "a.yaml", null, Held);
+            network.Start(container, "a.yaml", OldProgram, container == held ? HeldAt(5) : []);
         await network.UntilReadyAsync(all);
-        await network.LoadAsync("a.yaml", all);
+        await network.LoadAsync("a.yaml", [held]);
 
-        await network.RestartAsync([all[0]], "a.yaml");
-        await network.RestartAsync([all[0]], "a.yaml", null, Held);
-        foreach (Container container in all.SkipLast(1))
-            await network.RestartAsync([container], "a.yaml");
-        await network.UntilAsync(
-            async () => (await network.ProtocolAsync(NodeId.Validator(1)))?["waitingFor"]?.ToJsonString() == """["business-2"]""",
-            "only the last node is waited for");
+        await network.StopAsync([replaced]);
+        Directory.Delete(network[$"data/{replaced.Nodes[0]}"], recursive: true);
+        network.Start(replaced, "a.yaml");
+        await network.UntilReadyAsync([replaced]);
+
+        await network.ServesAsync("a validator of this release has joined");
         foreach (Container container in all)
-            Assert.Equal(Previous, (int?)(await network.ProtocolAsync(container.Nodes[0]))?["stateVersion"]);
-
-        await network.RestartAsync([all[^1]], "a.yaml");
-        await UntilVersionAsync(network, all, ProtocolVersions.Newest);
-        await network.ServesAsync("all nodes are upgraded");
-        output.WriteLine(await network.AuditAsync(all));
-
-        CommandOutcome back = (await network.Start(all[0], "a.yaml", null, Held).EndAsync()).Exits(ExitCode.Usage);
-        Assert.Contains($"the network has moved on to protocol version {ProtocolVersions.Newest}", back.Error, StringComparison.Ordinal);
+            Assert.InRange((int)(await network.ProtocolAsync(container.Nodes[0]))!["stateVersion"]!, PeerVersions.Unagreed, 5);
     }
 
     [Fact]
@@ -240,7 +238,7 @@ public sealed class UpgradeTests(ITestOutputHelper output)
     /// <summary>A network that is upgraded has the cost table that its release wrote, without the keys of later ones.</summary>
     private static string WithCostsOfRelease(string scenario)
     {
-        string written = Path.Combine(RepositoryFolder.Root, "tests", "Releases", "83907880", "result", "scenario.yaml");
+        string written = Path.Combine(RepositoryFolder.Root, "tests", "Releases", "19a29868", "result", "scenario.yaml");
         IEnumerable<string> costs = File.ReadLines(written).SkipWhile(line => line != "costs:").Skip(1)
             .TakeWhile(line => line.StartsWith(' '));
         return string.Join('\n', [scenario, "costs:", .. costs]);

@@ -22,11 +22,13 @@ internal sealed record KeptCluster(
     public static KeptCluster Read(string name) =>
         JsonSerializer.Deserialize<KeptCluster>(File.ReadAllText(PathOf(name + ".json")), JsonSerializerOptions.Web)!;
 
-    /// <summary>Unpacks the folders of a cluster. No node is started.</summary>
+    /// <summary>Unpacks the folders of a cluster. No node is started. As in an upgrade, the scenario no longer holds the
+    /// protocol version.</summary>
     public static RunningNodes Unpack(string name, params string[] overrides)
     {
         KeptCluster kept = Read(name);
-        var nodes = RunningNodes.Of(PathOf("cluster.yaml"), kept.Nodes.Count, [.. kept.Overrides, .. overrides]);
+        IEnumerable<string> unheld = kept.Overrides.Where(key => !key.StartsWith("live.protocolVersion=", StringComparison.Ordinal));
+        var nodes = RunningNodes.Of(PathOf("cluster.yaml"), kept.Nodes.Count, [.. unheld, .. overrides]);
         ZipFile.ExtractToDirectory(PathOf(name + ".zip"), nodes.Data);
         foreach ((string file, long length) in kept.Lengths)
         {

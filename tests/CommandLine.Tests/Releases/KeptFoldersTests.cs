@@ -1,3 +1,4 @@
+using System.Net;
 using System.Text;
 using System.Text.Json;
 using System.Text.Json.Nodes;
@@ -153,6 +154,24 @@ public sealed class KeptFoldersTests
     }
 
     [Fact]
+    public async Task A_network_that_was_held_takes_no_transfer_until_its_last_node_has_started()
+    {
+        await using RunningNodes nodes = KeptCluster.Unpack(SeventhHeld);
+        await nodes.StartAsync(Origin);
+        await StartAsync(nodes, All[..3]);
+
+        await nodes.UntilAsync(async () => (await nodes.RefusalAsync(Origin, Fresh)).Contains("uses version 4", StringComparison.Ordinal),
+            "the node says why it refuses");
+        Assert.Equal(HttpStatusCode.ServiceUnavailable, await nodes.StatusOfAsync(Origin, "/q/health/ready"));
+        Assert.Equal("""["slim-1"]""", (await nodes.GetAsync(All[0], "/api/v11/info"))["protocol"]!["waitingFor"]!.ToJsonString());
+        Assert.All(All[..4], node => Assert.Equal(["promised: 4", "state: 4"], File.ReadLines($"{nodes.FolderOf(node)}/protocol")));
+
+        await nodes.StartAsync(Slim);
+        await nodes.UntilReadyAsync(All);
+        await nodes.FinalizeAsync(Origin, Fresh);
+    }
+
+    [Fact]
     public async Task Nodes_that_were_left_with_different_hashes_agree_from_the_next_transfer_on()
     {
         var kept = KeptCluster.Read(Diverged);
@@ -176,8 +195,8 @@ public sealed class KeptFoldersTests
         await using RunningNodes nodes = KeptCluster.Unpack(First, "consensus.retainedEntries=1", "storage.state=disk");
         Directory.Delete(nodes.FolderOf(Slim), recursive: true);
 
-        await StartAsync(nodes, All[0], All[1], Origin);
-        await StartAsync(nodes, Lagging, Slim);
+        await StartAsync(nodes, All[0], All[1]);
+        await StartAsync(nodes, Origin, Lagging, Slim);
         Assert.Equal(reported.StateHash, (await AgreedAsync(nodes, reported.LastApplied)).StateHash);
         await nodes.FinalizeAsync(Origin, Fresh);
 

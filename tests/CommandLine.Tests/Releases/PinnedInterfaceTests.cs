@@ -15,8 +15,8 @@ using Aurigraph.Worlds.Intake;
 
 namespace Aurigraph.CommandLine.Tests.Releases;
 
-/// <summary>The program offers everything that interface.txt lists. <c>AURIGRAPH_APPROVE=1</c> adds entries, and never removes
-/// one.</summary>
+/// <summary>The program offers everything that interface.txt lists. <c>AURIGRAPH_APPROVE=1</c> records the list
+/// again.</summary>
 public sealed class PinnedInterfaceTests
 {
     private const string List = "tests/CommandLine.Tests/Releases/interface.txt";
@@ -44,11 +44,13 @@ public sealed class PinnedInterfaceTests
         // A field that was null or an empty list in the sample may have fields of its own in a later one.
         string[] gone = [.. pinned.Except(offered).Where(entry => !offered.Any(other => WrittenFigures.IsBelow(other, entry)))];
         string[] added = [.. offered.Except(pinned)];
+        IEnumerable<string> kept = pinned.Except(gone).Concat(added);
         if (Approval.IsRequested)
-            await File.WriteAllTextAsync(path, string.Concat(pinned.Concat(added).Order(StringComparer.Ordinal).Select(e => e + "\n")));
+            await File.WriteAllTextAsync(path, string.Concat(kept.Order(StringComparer.Ordinal).Select(e => e + "\n")));
 
-        Assert.True(gone.Length == 0,
-            $"Users rely on these entries of {List}, but the program no longer has them. Put them back:\n{string.Join('\n', gone)}");
+        Assert.True(gone.Length == 0 || Approval.IsRequested,
+            $"Users rely on these entries of {List}, but the program no longer has them. Put them back, or give the changelog "
+            + $"an upgrade step and run this test with AURIGRAPH_APPROVE=1:\n{string.Join('\n', gone)}");
         Assert.True(added.Length == 0 || Approval.IsRequested,
             $"These are not in {List}. To promise them, run this test with AURIGRAPH_APPROVE=1:\n{string.Join('\n', added)}");
     }

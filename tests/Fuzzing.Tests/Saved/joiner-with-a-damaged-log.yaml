@@ -77,22 +77,21 @@ simulation:
     - versionWaitMs=1000
     - stateBufferBytes=2000
   closing: true
-live: { protocolVersion: 6 }
 safety: { liveness: on }
 faults:
   - { at: 1246ms, join: validator-5 }
-  - { at: 251ms, crash: business-1, restartAfter: 10ms, upgrade: true }
-  - { at: 313ms, crash: slim-3, restartAfter: 10ms, upgrade: true }
-  - { at: 375ms, crash: business-2, restartAfter: 1ms, upgrade: true }
-  - { at: 437ms, crash: slim-2, restartAfter: 1ms, upgrade: true }
-  - { at: 499ms, crash: validator-4, restartAfter: 1ms, upgrade: true }
-  - { at: 561ms, crash: validator-3, restartAfter: 1ms, upgrade: true }
-  - { at: 623ms, crash: slim-4, restartAfter: 1ms, upgrade: true }
-  - { at: 685ms, crash: slim-1, restartAfter: 30ms, upgrade: true }
-  - { at: 747ms, crash: business-3, restartAfter: 30ms, upgrade: true }
-  - { at: 809ms, crash: validator-5, restartAfter: 10ms, upgrade: true }
-  - { at: 871ms, crash: validator-2, restartAfter: 30ms, upgrade: true }
-  - { at: 933ms, crash: validator-1, restartAfter: 30ms, upgrade: true }
+  - { at: 251ms, crash: business-1, restartAfter: 10ms }
+  - { at: 313ms, crash: slim-3, restartAfter: 10ms }
+  - { at: 375ms, crash: business-2, restartAfter: 1ms }
+  - { at: 437ms, crash: slim-2, restartAfter: 1ms }
+  - { at: 499ms, crash: validator-4, restartAfter: 1ms }
+  - { at: 561ms, crash: validator-3, restartAfter: 1ms }
+  - { at: 623ms, crash: slim-4, restartAfter: 1ms }
+  - { at: 685ms, crash: slim-1, restartAfter: 30ms }
+  - { at: 747ms, crash: business-3, restartAfter: 30ms }
+  - { at: 809ms, crash: validator-5, restartAfter: 10ms }
+  - { at: 871ms, crash: validator-2, restartAfter: 30ms }
+  - { at: 933ms, crash: validator-1, restartAfter: 30ms }
   - { at: 1085ms, crash: slim-3, restartAfter: 30ms, disk: kept, repair: start }
   - { at: 1185ms, crash: slim-3, restartAfter: 30ms, disk: kept, repair: segment }
   - { at: 2093ms, crash: slim-1, restartAfter: 30ms, disk: kept, repair: catalog }

@@ -79,7 +79,6 @@ simulation:
     - stateBufferBytes=20000
     - streamWindowBytes=3280
   closing: true
-live: { protocolVersion: 4 }
 node: { applyParallelism: 3 }
 safety: { liveness: on }
 faults:
@@ -89,14 +88,14 @@ faults:
   - { at: 960ms, restart: business-2 }
   - { at: 0s, crash: business-3 }
   - { at: 960ms, restart: business-3 }
-  - { at: 383ms, crash: validator-2, restartAfter: 30ms, upgrade: true }
-  - { at: 570ms, crash: business-1, restartAfter: 30ms, upgrade: true }
-  - { at: 757ms, crash: validator-4, restartAfter: 1ms, upgrade: true }
-  - { at: 944ms, crash: business-3, restartAfter: 10ms, upgrade: true }
-  - { at: 1131ms, crash: business-2, restartAfter: 30ms, upgrade: true }
-  - { at: 1318ms, crash: validator-1, restartAfter: 1ms, upgrade: true }
-  - { at: 1505ms, crash: validator-3, restartAfter: 1ms, upgrade: true }
-  - { at: 1692ms, crash: validator-5, restartAfter: 10ms, upgrade: true }
+  - { at: 383ms, crash: validator-2, restartAfter: 30ms }
+  - { at: 570ms, crash: business-1, restartAfter: 30ms }
+  - { at: 757ms, crash: validator-4, restartAfter: 1ms }
+  - { at: 944ms, crash: business-3, restartAfter: 10ms }
+  - { at: 1131ms, crash: business-2, restartAfter: 30ms }
+  - { at: 1318ms, crash: validator-1, restartAfter: 1ms }
+  - { at: 1505ms, crash: validator-3, restartAfter: 1ms }
+  - { at: 1692ms, crash: validator-5, restartAfter: 10ms }
   - { at: 2624ms, crash: validator-1, restartAfter: 30ms, disk: unsynced, repair: settings }
   - { at: 2511ms, crash: business-3, restartAfter: 200ms, disk: kept, repair: log }
   - { at: 376ms, isolate: business-1, for: 1500ms }

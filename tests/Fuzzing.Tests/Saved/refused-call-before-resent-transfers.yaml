@@ -46,8 +46,7 @@ workload:
     - { name: kind-4, share: 0.25, size: 600B, cpu: 200us, reads: 1, writes: 2, hot: { accounts: 1, share: 0.3 } }
 node: { applyParallelism: 1 }
 runtime: { pauses: { every: 300ms, length: 1ms } }
-simulation: { detail: full, segmentSize: 1000B, irregular: 0.6, damagedBodies: 0.2, founding: true, closing: true }
-live: { protocolVersion: 4 }
+simulation: { detail: full, segmentSize: 1000B, irregular: 0.6, damagedBodies: 0.2, storedProtocol: 4, closing: true }
 safety: { liveness: on }
 faults:
   - { at: 1078ms, crash: validator-1, restartAfter: 1ms }
@@ -55,14 +54,14 @@ faults:
   - { at: 1078ms, crash: validator-3, restartAfter: 1ms }
   - { at: 1078ms, crash: validator-4, restartAfter: 1ms }
   - { at: 0s, crash: slim-1 }
-  - { at: 491ms, crash: business-3, restartAfter: 1ms, upgrade: true }
-  - { at: 591ms, crash: business-1, restartAfter: 30ms, upgrade: true }
-  - { at: 691ms, crash: validator-2, restartAfter: 1ms, upgrade: true }
-  - { at: 791ms, crash: validator-4, restartAfter: 30ms, upgrade: true }
-  - { at: 891ms, crash: validator-3, restartAfter: 30ms, upgrade: true }
-  - { at: 991ms, crash: business-2, restartAfter: 1ms, upgrade: true }
-  - { at: 1091ms, crash: validator-1, restartAfter: 10ms, upgrade: true }
-  - { at: 1191ms, crash: slim-1, restartAfter: 10ms, upgrade: true }
+  - { at: 491ms, crash: business-3, restartAfter: 1ms }
+  - { at: 591ms, crash: business-1, restartAfter: 30ms }
+  - { at: 691ms, crash: validator-2, restartAfter: 1ms }
+  - { at: 791ms, crash: validator-4, restartAfter: 30ms }
+  - { at: 891ms, crash: validator-3, restartAfter: 30ms }
+  - { at: 991ms, crash: business-2, restartAfter: 1ms }
+  - { at: 1091ms, crash: validator-1, restartAfter: 10ms }
+  - { at: 1191ms, crash: slim-1, restartAfter: 10ms }
   - { at: 1212ms, crash: validator-4, restartAfter: 1ms, crashes: 1, disk: kept }
   - { at: 1112ms, crash: validator-1, restartAfter: 60ms, crashes: 1, disk: kept }
   - { at: 1112ms, crash: validator-2, restartAfter: 10ms, crashes: 1, disk: torn }

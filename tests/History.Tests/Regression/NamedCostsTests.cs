@@ -68,11 +68,10 @@ public class NamedCostsTests
         Assert.Equal("2026-12-31 e8725e9b", ReferenceCostLines.Kept.Single(table => table.Name == "reference-0.4.0").Fingerprint);
 
     [Theory]
-    [InlineData("cbf01661", "reference-0.1.0-cbf01661")]
-    [InlineData("5d65203d", "reference-0.1.0")]
-    [InlineData("32976a76", "reference-0.2.0")]
-    [InlineData("83907880", "reference-0.3.0")]
-    public void The_table_of_a_golden_file_of_an_earlier_release_is_recognised(string commit, string table) => Assert.Equal(
+    [InlineData("83907880", null)]
+    [InlineData("f3485a82", "reference")]
+    [InlineData("19a29868", "reference")]
+    public void The_table_of_a_golden_file_of_an_earlier_release_is_known_if_it_is_named(string commit, string? table) => Assert.Equal(
         table, ReferenceCostLines.Of(GoldenFile.Read(RepositoryFolder.PathOf($"tests/Releases/{commit}/small.golden.json")))?.Name);
 
     private static Golden Of(string setting) =>

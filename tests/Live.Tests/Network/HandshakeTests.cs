@@ -41,21 +41,6 @@ public sealed class HandshakeTests
         Assert.Empty(pair.InboxB.Numbers(TrafficClass.Bulk));
     }
 
-    [Fact]
-    public async Task A_peer_from_before_ranges_of_versions_is_rejected_with_the_remedy()
-    {
-        await using var pair = new Pair();
-        using (Socket socket = RawSocket.Connect(pair.NetworkB))
-        {
-            await socket.SendAsync(Handshake.Write(RawSocket.Greeting(pair.OptionsA, Pair.B) with { Version = 2 }));
-            Assert.True(await RawSocket.EndsAsync(socket));
-        }
-        await Wait.UntilAsync(() => pair.NetworkB.Counts.Refusals.GetValueOrDefault(RefusalKind.Version) == 1, "it is counted");
-        await Wait.UntilAsync(() => pair.Events.OfType<ConnectionRefused>().Any(), "it is logged");
-        Assert.EndsWith($"cannot work with release {ProgramRelease.Text}: stop all nodes, then start all with the newer release",
-            pair.Events.OfType<ConnectionRefused>().First().Text, StringComparison.Ordinal);
-    }
-
     [Theory]
     [InlineData(0, RefusalKind.None)]
     [InlineData(1, RefusalKind.Version)]
@@ -115,12 +100,11 @@ public sealed class HandshakeTests
     }
 
     [Fact]
-    public void A_node_whose_answer_ends_with_its_release_does_not_know_queries()
+    public void An_answer_has_the_flag_without_which_the_previous_release_sends_no_queries()
     {
         byte[] answer = Handshake.Write(new GreetingAnswer(Handshake.Version, RefusalKind.None, Pair.B, 1, 1, OtherDigest, "test", ""));
 
-        Assert.True(Handshake.ReadAnswer(answer.AsSpan(Handshake.HeaderSize..)).KnowsQueries);
-        Assert.False(Handshake.ReadAnswer(answer.AsSpan(Handshake.HeaderSize..^1)).KnowsQueries);
+        Assert.Equal(1, answer[^1]);
     }
 
     [Fact]

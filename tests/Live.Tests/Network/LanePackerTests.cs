@@ -21,7 +21,7 @@ public sealed class LanePackerTests : IArrivals
     [Fact]
     public void Messages_wait_for_the_timer_of_their_own_bundle_or_until_there_are_enough()
     {
-        LanePacker packer = Packer(most: 3, compressesFrom: null, peerUnpacks: true);
+        LanePacker packer = Packer(most: 3, compressesFrom: null);
 
         Send(packer, 1, 2);
         Assert.Empty(Deliver());
@@ -33,12 +33,11 @@ public sealed class LanePackerTests : IArrivals
     }
 
     [Theory]
-    [InlineData(true, 1, true)]
-    [InlineData(false, 1, false)]
-    [InlineData(true, 50_000, false)]
-    public void A_bundle_is_compressed_if_it_is_large_and_the_peer_can_read_it(bool peerUnpacks, long from, bool isCompressed)
+    [InlineData(1, true)]
+    [InlineData(50_000, false)]
+    public void A_bundle_is_compressed_if_it_is_large(long from, bool isCompressed)
     {
-        Send(Packer(most: 50, new ByteCount(from), peerUnpacks), 1, 50);
+        Send(Packer(most: 50, new ByteCount(from)), 1, 50);
 
         Assert.Equal(isCompressed, _queue.Counts.Queued < 50 * MessageBytes);
         Assert.Equal(Enumerable.Range(1, 50).Select(n => (long)n), Deliver());
@@ -47,7 +46,7 @@ public sealed class LanePackerTests : IArrivals
     [Fact]
     public void Messages_that_wait_count_towards_the_bound_and_a_refused_sender_hears_of_room()
     {
-        LanePacker packer = Packer(most: 1_000, compressesFrom: null, peerUnpacks: true);
+        LanePacker packer = Packer(most: 1_000, compressesFrom: null);
         Send(packer, 1, 100);
 
         Assert.Equal(SendResult.Full, packer.Send(Message(101)));
@@ -58,7 +57,7 @@ public sealed class LanePackerTests : IArrivals
     [Fact]
     public void Damage_to_a_compressed_frame_ends_the_connection_or_changes_nothing()
     {
-        Send(Packer(most: 20, new ByteCount(1), peerUnpacks: true), 1, 20);
+        Send(Packer(most: 20, new ByteCount(1)), 1, 20);
         byte[] frame = Taken();
 
         for (int bit = 8 * ClientConnection.FrameHeader; bit < 8 * frame.Length; bit++)
@@ -84,12 +83,12 @@ public sealed class LanePackerTests : IArrivals
             Assert.Equal(SendResult.Accepted, packer.Send(Message(number)));
     }
 
-    private LanePacker Packer(int most, ByteCount? compressesFrom, bool peerUnpacks)
+    private LanePacker Packer(int most, ByteCount? compressesFrom)
     {
         var batching = new MessageBatching(Duration.FromMilliseconds(5), most);
         var options = new PackingOptions(batching, compressesFrom, (_, flush) => _timers.Add(flush));
         var network = new SocketNetworkOptions { Self = From, Cluster = "test", ScenarioDigest = default };
-        return new LanePacker(network, options, To, TrafficClass.Control, _queue, () => peerUnpacks);
+        return new LanePacker(network, options, To, TrafficClass.Control, _queue);
     }
 
     private byte[] Taken()
@@ -109,7 +108,10 @@ public sealed class LanePackerTests : IArrivals
 
     private void Receive(Memory<byte> frames)
     {
-        var lane = new IncomingLane(From, To, TrafficClass.Control, FrameMax, new LaneTally(), this);
+        var lane = new IncomingLane(From, To, TrafficClass.Control, FrameMax, new LaneTally(), this)
+        {
+            Noticed = _ => Assert.Fail("No notice was sent."),
+        };
         for (int length; !frames.IsEmpty; frames = frames[length..])
         {
             length = lane.LengthOf(frames.Span);

@@ -69,16 +69,12 @@ public sealed class AdmissionActorTests : IDisposable
     }
 
     [Theory]
-    [InlineData(PeerVersions.WithSignatureGroups, "10 on 1, 90 on 1")]
-    [InlineData(PeerVersions.WithSignatureGroups - 1, "10 on 2, 20 on 2, 30 on 2, 40 on 2")]
-    public void Submissions_that_arrive_during_a_check_form_one_group_if_the_protocol_version_allows_it(int version, string jobs)
+    [InlineData(true, "10 on 1, 90 on 1")]
+    [InlineData(false, "10 on 2, 20 on 2, 30 on 2, 40 on 2")]
+    public void Submissions_that_arrive_during_a_check_form_one_group_if_that_saves_time(bool gains, string jobs)
     {
         NodeSettings settings = Given.Node(Given.B1);
-        using var node = new NodeBench(settings with
-        {
-            Origin = settings.Origin with { Signed = true, GainsFromSignatureGroups = true },
-            Peers = settings.Peers with { NewestVersion = version },
-        });
+        using var node = new NodeBench(settings with { Origin = settings.Origin with { Signed = true, GainsFromSignatureGroups = gains } });
         node.Compute.Holding.Add(ComputeKind.VerifySignatures);
         Array.ForEach([10, 20, 30, 40], count => node.Submit(Given.Transactions(count)));
         node.Compute.Complete(ComputeKind.VerifySignatures);

@@ -5,7 +5,6 @@ namespace Aurigraph.Node.Tests.Agreement;
 public sealed class AgreementRulesTests
 {
     private static readonly NodeId Validator = NodeId.Validator(2);
-    private static readonly NodeId Business = NodeId.Business(1);
     private static readonly NodeId Slim = NodeId.Slim(1);
     private static readonly StoredVersions Old = new(3, 3);
     private static readonly StoredVersions Promised = new(4, 3);
@@ -39,36 +38,26 @@ public sealed class AgreementRulesTests
     }
 
     [Fact]
-    public void A_new_network_waits_for_a_node_that_admits_transactions_and_for_all_that_it_has_met_but_for_no_others()
+    public void A_founder_starts_with_the_oldest_version_of_its_release_and_waits_for_nobody()
     {
-        AgreementRules rules = Founder(new FoundingRecord(4, []), newest: 4, Validator);
-        Assert.Equal(Old, rules.Next(Old) with { Founding = null });
+        var rules = new AgreementRules([Validator, Slim], PeerVersions.Newest, validators: 2) { MayBeFounding = true };
+        StoredVersions before = rules.Next(StoredVersions.None);
+        Assert.Equal(StoredVersions.None with { IsFounding = true }, before);
 
-        rules.LaneUp(Business, 4);
-        Assert.Equal(Promised, rules.Next(Old) with { Founding = null });
-
-        rules.LaneUp(Slim, 3);
-        rules.LaneDown(Slim);
-        Assert.Equal(Old, rules.Next(Old) with { Founding = null });
+        rules.IsFounder = true;
+        Assert.Equal(new StoredVersions(PeerVersions.Oldest, PeerVersions.Oldest), rules.Next(before));
     }
 
     [Theory]
-    [InlineData(false, 4)]
-    [InlineData(true, 3)]
-    public void A_founder_that_restarts_still_knows_which_nodes_have_run(bool hasSlimRun, int promised)
+    [InlineData(true)]
+    [InlineData(false)]
+    public void A_node_of_a_network_that_is_partly_held_announces_no_newer_version(bool isFounder)
     {
-        StoredVersions stored = Founder(new FoundingRecord(4, []), newest: 4, hasSlimRun ? [Validator, Slim] : [Validator]).Next(Old);
+        var rules = new AgreementRules([Validator, Slim], PeerVersions.Newest, validators: 2) { IsFounder = isFounder };
+        rules.LaneUp(Validator, PeerVersions.Newest);
+        rules.Heard(Validator, new PeerNotice(5, 5, 2));
 
-        Assert.Equal(promised, Founder(stored.Founding, newest: 4, Validator, Business).Next(stored).Promised);
-    }
-
-    [Fact]
-    public void A_founder_that_has_missed_the_first_agreement_waits_for_all_nodes_in_an_upgrade()
-    {
-        AgreementRules rules = Founder(new FoundingRecord(4, []), newest: 5, Validator, Business);
-        rules.Heard(Validator, new PeerNotice(4, 4, 2));
-
-        Assert.Equal(new StoredVersions(4, 4), rules.Next(Old));
+        Assert.Equal(new StoredVersions(5, 5), rules.Next(StoredVersions.None));
     }
 
     [Fact]
@@ -115,13 +104,5 @@ public sealed class AgreementRulesTests
 
         _rules.Heard(Slim, new PeerNotice(4, 4, 7));
         Assert.Equal(5, _rules.KnownValidators);
-    }
-
-    private static AgreementRules Founder(FoundingRecord? founding, int newest, params NodeId[] connected)
-    {
-        var rules = new AgreementRules([Validator, Business, Slim], newest, validators: 2) { IsFounder = true, Founding = founding };
-        foreach (NodeId peer in connected)
-            rules.LaneUp(peer, newest);
-        return rules;
     }
 }

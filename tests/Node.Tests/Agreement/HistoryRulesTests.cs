@@ -126,19 +126,6 @@ public sealed class HistoryRulesTests
         Assert.Contains("validator-2 has another ledger at entry 15", business.Rules.Foreign, StringComparison.Ordinal);
     }
 
-    [Fact]
-    public void A_validator_of_the_release_before_is_trusted_unless_it_names_another_ledger()
-    {
-        Member upgraded = new(V1, 20);
-        upgraded.Trail.Ledger = 7;
-        upgraded.Rules.Greeted(V2, 1, compares: false);
-        upgraded.Rules.Judge();
-        Assert.Equal((true, Hearing.Pass), (upgraded.Rules.IsConfirmed, upgraded.Hears(V2)));
-
-        upgraded.Rules.Heard(V2, new PeerNotice(4, 4, 3) { Ledger = 9 });
-        Assert.Equal(Hearing.Drop, upgraded.Hears(V2));
-    }
-
     [Theory]
     [InlineData(11)]
     [InlineData(377)]
@@ -194,8 +181,8 @@ public sealed class HistoryRulesTests
 
     private static void Greet(Member one, Member other)
     {
-        one.Rules.Greeted(other.Id, other.Incarnation, compares: true);
-        other.Rules.Greeted(one.Id, one.Incarnation, compares: true);
+        one.Rules.Greeted(other.Id, other.Incarnation);
+        other.Rules.Greeted(one.Id, one.Incarnation);
     }
 
     /// <summary>Exchanges notices until each side has answered the other's answer.</summary>

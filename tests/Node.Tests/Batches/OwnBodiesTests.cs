@@ -50,7 +50,7 @@ public sealed class OwnBodiesTests
     private BatchReference Sent(long sequence)
     {
         OriginBatch batch = new([new TransactionGroup([0], _bytes, null)], 1, _bytes.Length);
-        batch.Assemble(usesBlake3: false, pool: null);
+        batch.Assemble(pool: null);
         BatchReference reference = Reference(new BatchId(Given.B1, 2, sequence));
         _own.Add(reference, batch.Checksum);
         Assert.Equal(Crc32C.Of(_bytes), _own.ChecksumOf(reference));

@@ -111,16 +111,6 @@ public sealed class ReadinessRulesTests
         Assert.Equal(default, Follow(applied: _ => 0, anotherServes: true));
     }
 
-    [Fact]
-    public void With_a_leader_of_an_older_release_a_node_is_ready_while_the_stream_arrives()
-    {
-        _rules.OnSignOfLife(new LogIndex(4), At(1));
-
-        Assert.NotNull(Judge(applied: 3, at: 1).Outdated);
-        Assert.Equal(default, Judge(applied: 4, at: 3.9));
-        Assert.True(Judge(applied: 4, at: 4).IsCutOff);
-    }
-
     private static VirtualTime At(double seconds) => VirtualTime.Zero + Duration.FromSeconds(1_000 + seconds);
 
     /// <summary>The leader commits 100 entries in each of 120 steps of half a second. Returns the last standing.</summary>

@@ -24,7 +24,6 @@ workload:
 crypto: { verify: every-validator }
 runtime: { start: cold, startup: 10ms }
 simulation: { detail: full, segmentSize: 8KB, irregular: 0.3 }
-live: { protocolVersion: 3 }
 safety: { liveness: on }
 faults:
   - { at: 1219ms, crash: validator-1, restartAfter: 10ms, crashes: 1, disk: torn }
@@ -54,12 +53,12 @@ faults:
   - { at: 205ms, crash: validator-5, restartAfter: 30ms, crashes: 1, disk: restored }
   - { at: 266ms, stall: validator-5, for: 80ms }
   - { at: 345ms, crash: validator-5, restartAfter: 1ms, crashes: 1, disk: unsynced }
-  - { at: 201ms, crash: validator-5, restartAfter: 30ms, upgrade: true }
-  - { at: 326ms, crash: validator-4, restartAfter: 30ms, upgrade: true }
-  - { at: 451ms, crash: business-1, restartAfter: 1ms, upgrade: true }
-  - { at: 576ms, crash: validator-2, restartAfter: 1ms, upgrade: true }
-  - { at: 701ms, crash: validator-1, restartAfter: 1ms, upgrade: true }
-  - { at: 826ms, crash: validator-3, restartAfter: 30ms, upgrade: true }
+  - { at: 201ms, crash: validator-5, restartAfter: 30ms }
+  - { at: 326ms, crash: validator-4, restartAfter: 30ms }
+  - { at: 451ms, crash: business-1, restartAfter: 1ms }
+  - { at: 576ms, crash: validator-2, restartAfter: 1ms }
+  - { at: 701ms, crash: validator-1, restartAfter: 1ms }
+  - { at: 826ms, crash: validator-3, restartAfter: 30ms }
   - { at: 103ms, diskError: validator-1, requests: reads, for: 7ms }
   - { at: 182ms, stall: validator-1, for: 58ms }
   - { at: 197ms, isolate: validator-3, direction: outbound, for: 2ms }

@@ -64,7 +64,6 @@ costs:
   diskReadIops: 1M/s
   diskReadLatency: 40us
 simulation: { detail: full, segmentSize: 4640B, irregular: 0.6 }
-live: { protocolVersion: 5 }
 safety: { liveness: on }
 faults:
   - { at: 1582ms, isolate: leader, for: 120ms }
@@ -195,21 +194,21 @@ faults:
   - { at: 4789ms, crash: validator-4, restartAfter: 1ms, disk: unsynced }
   - { at: 4820ms, stall: validator-5, for: 100ms }
   - { at: 4919ms, crash: validator-5, restartAfter: 1ms, disk: unsynced }
-  - { at: 1301ms, crash: validator-4, restartAfter: 30ms, upgrade: true }
-  - { at: 1384ms, crash: slim-2, restartAfter: 1ms, upgrade: true }
-  - { at: 1467ms, crash: slim-4, restartAfter: 30ms, upgrade: true }
-  - { at: 1550ms, crash: slim-7, restartAfter: 30ms, upgrade: true }
-  - { at: 1633ms, crash: validator-2, restartAfter: 10ms, upgrade: true }
-  - { at: 1716ms, crash: slim-3, restartAfter: 30ms, upgrade: true }
-  - { at: 1799ms, crash: slim-6, restartAfter: 10ms, upgrade: true }
-  - { at: 1882ms, crash: slim-5, restartAfter: 10ms, upgrade: true }
-  - { at: 1965ms, crash: business-2, restartAfter: 10ms, upgrade: true }
-  - { at: 2048ms, crash: validator-5, restartAfter: 10ms, upgrade: true }
-  - { at: 2131ms, crash: business-1, restartAfter: 30ms, upgrade: true }
-  - { at: 2214ms, crash: slim-1, restartAfter: 1ms, upgrade: true }
-  - { at: 2297ms, crash: business-3, restartAfter: 30ms, upgrade: true }
-  - { at: 2380ms, crash: validator-3, restartAfter: 30ms, upgrade: true }
-  - { at: 2463ms, crash: validator-1, restartAfter: 1ms, upgrade: true }
+  - { at: 1301ms, crash: validator-4, restartAfter: 30ms }
+  - { at: 1384ms, crash: slim-2, restartAfter: 1ms }
+  - { at: 1467ms, crash: slim-4, restartAfter: 30ms }
+  - { at: 1550ms, crash: slim-7, restartAfter: 30ms }
+  - { at: 1633ms, crash: validator-2, restartAfter: 10ms }
+  - { at: 1716ms, crash: slim-3, restartAfter: 30ms }
+  - { at: 1799ms, crash: slim-6, restartAfter: 10ms }
+  - { at: 1882ms, crash: slim-5, restartAfter: 10ms }
+  - { at: 1965ms, crash: business-2, restartAfter: 10ms }
+  - { at: 2048ms, crash: validator-5, restartAfter: 10ms }
+  - { at: 2131ms, crash: business-1, restartAfter: 30ms }
+  - { at: 2214ms, crash: slim-1, restartAfter: 1ms }
+  - { at: 2297ms, crash: business-3, restartAfter: 30ms }
+  - { at: 2380ms, crash: validator-3, restartAfter: 30ms }
+  - { at: 2463ms, crash: validator-1, restartAfter: 1ms }
   - { at: 436ms, transfer: validator-3 }
   - { at: 655ms, transfer: validator-1 }
   - { at: 2.45s, partition: [[validator-2, validator-3, validator-5, business-1, slim-1, slim-3, slim-5, slim-7], [rest]], for: 353ms }

@@ -57,16 +57,15 @@ simulation:
     - versionWaitMs=100
     - streamWindowBytes=7000
   closing: true
-live: { protocolVersion: 4 }
 safety: { liveness: on }
 faults:
-  - { at: 243ms, crash: slim-1, restartAfter: 30ms, upgrade: true }
-  - { at: 300ms, crash: validator-1, restartAfter: 30ms, upgrade: true }
-  - { at: 357ms, crash: validator-3, restartAfter: 30ms, upgrade: true }
-  - { at: 414ms, crash: business-2, restartAfter: 10ms, upgrade: true }
-  - { at: 471ms, crash: validator-2, restartAfter: 1ms, upgrade: true }
-  - { at: 528ms, crash: slim-2, restartAfter: 30ms, upgrade: true }
-  - { at: 585ms, crash: business-1, restartAfter: 10ms, upgrade: true }
+  - { at: 243ms, crash: slim-1, restartAfter: 30ms }
+  - { at: 300ms, crash: validator-1, restartAfter: 30ms }
+  - { at: 357ms, crash: validator-3, restartAfter: 30ms }
+  - { at: 414ms, crash: business-2, restartAfter: 10ms }
+  - { at: 471ms, crash: validator-2, restartAfter: 1ms }
+  - { at: 528ms, crash: slim-2, restartAfter: 30ms }
+  - { at: 585ms, crash: business-1, restartAfter: 10ms }
   - { at: 466ms, diskError: validator-3, requests: syncs, for: 80ms }
   - { at: 547ms, stall: validator-3, for: 80ms }
   - { at: 626ms, crash: validator-3, restartAfter: 5ms, crashes: 1, disk: torn }

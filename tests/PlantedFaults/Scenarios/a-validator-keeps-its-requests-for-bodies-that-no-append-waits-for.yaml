@@ -59,20 +59,19 @@ simulation:
     - stateBufferBytes=2000
     - streamWindowBytes=3280
   closing: true
-live: { protocolVersion: 6 }
 safety: { liveness: on }
 faults:
-  - { at: 106ms, crash: validator-2, restartAfter: 30ms, upgrade: true }
-  - { at: 151ms, crash: business-2, restartAfter: 30ms, upgrade: true }
-  - { at: 196ms, crash: validator-5, restartAfter: 1ms, upgrade: true }
-  - { at: 241ms, crash: validator-6, restartAfter: 30ms, upgrade: true }
-  - { at: 286ms, crash: validator-4, restartAfter: 30ms, upgrade: true }
-  - { at: 331ms, crash: business-1, restartAfter: 1ms, upgrade: true }
-  - { at: 376ms, crash: validator-7, restartAfter: 1ms, upgrade: true }
-  - { at: 421ms, crash: validator-9, restartAfter: 1ms, upgrade: true }
-  - { at: 466ms, crash: validator-3, restartAfter: 10ms, upgrade: true }
-  - { at: 511ms, crash: validator-8, restartAfter: 10ms, upgrade: true }
-  - { at: 556ms, crash: validator-1, restartAfter: 30ms, upgrade: true }
+  - { at: 106ms, crash: validator-2, restartAfter: 30ms }
+  - { at: 151ms, crash: business-2, restartAfter: 30ms }
+  - { at: 196ms, crash: validator-5, restartAfter: 1ms }
+  - { at: 241ms, crash: validator-6, restartAfter: 30ms }
+  - { at: 286ms, crash: validator-4, restartAfter: 30ms }
+  - { at: 331ms, crash: business-1, restartAfter: 1ms }
+  - { at: 376ms, crash: validator-7, restartAfter: 1ms }
+  - { at: 421ms, crash: validator-9, restartAfter: 1ms }
+  - { at: 466ms, crash: validator-3, restartAfter: 10ms }
+  - { at: 511ms, crash: validator-8, restartAfter: 10ms }
+  - { at: 556ms, crash: validator-1, restartAfter: 30ms }
   - { at: 757ms, crash: business-1, restartAfter: 1ms, disk: kept, repair: foreign }
   - { at: 703ms, crash: validator-2, restartAfter: 30ms, disk: unsynced, repair: identity }
   - { at: 507ms, crash: business-2, restartAfter: 200ms, disk: kept, repair: state }

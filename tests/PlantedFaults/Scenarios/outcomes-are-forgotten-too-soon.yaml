@@ -71,15 +71,14 @@ simulation:
     - gapPatienceMs=500
     - versionWaitMs=100
   closing: true
-live: { protocolVersion: 4 }
 runtime: { startup: 10ms }
 safety: { liveness: on }
 faults:
-  - { at: 780ms, crash: validator-2, restartAfter: 10ms, upgrade: true }
-  - { at: 930ms, crash: slim-1, restartAfter: 10ms, upgrade: true }
-  - { at: 1080ms, crash: business-1, restartAfter: 1ms, upgrade: true }
-  - { at: 1230ms, crash: validator-3, restartAfter: 1ms, upgrade: true }
-  - { at: 1380ms, crash: validator-1, restartAfter: 1ms, upgrade: true }
+  - { at: 780ms, crash: validator-2, restartAfter: 10ms }
+  - { at: 930ms, crash: slim-1, restartAfter: 10ms }
+  - { at: 1080ms, crash: business-1, restartAfter: 1ms }
+  - { at: 1230ms, crash: validator-3, restartAfter: 1ms }
+  - { at: 1380ms, crash: validator-1, restartAfter: 1ms }
   - { at: 2286ms, crash: slim-1, restartAfter: 1ms, disk: unsynced, repair: segment }
   - { at: 2580ms, crash: slim-1, restartAfter: 200ms, disk: unsynced, repair: catalog }
   - { at: 1941ms, isolate: leader, for: 480ms }

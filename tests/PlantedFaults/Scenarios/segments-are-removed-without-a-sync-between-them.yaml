@@ -86,17 +86,16 @@ simulation:
     - gapPatienceMs=500
     - versionWaitMs=100
   closing: true
-live: { protocolVersion: 3 }
 safety: { liveness: on }
 faults:
-  - { at: 322ms, crash: validator-1, restartAfter: 10ms, upgrade: true }
-  - { at: 405ms, crash: slim-1, restartAfter: 10ms, upgrade: true }
-  - { at: 488ms, crash: validator-5, restartAfter: 10ms, upgrade: true }
-  - { at: 571ms, crash: validator-2, restartAfter: 1ms, upgrade: true }
-  - { at: 654ms, crash: business-1, restartAfter: 10ms, upgrade: true }
-  - { at: 737ms, crash: slim-2, restartAfter: 1ms, upgrade: true }
-  - { at: 820ms, crash: validator-3, restartAfter: 30ms, upgrade: true }
-  - { at: 903ms, crash: business-2, restartAfter: 10ms, upgrade: true }
+  - { at: 322ms, crash: validator-1, restartAfter: 10ms }
+  - { at: 405ms, crash: slim-1, restartAfter: 10ms }
+  - { at: 488ms, crash: validator-5, restartAfter: 10ms }
+  - { at: 571ms, crash: validator-2, restartAfter: 1ms }
+  - { at: 654ms, crash: business-1, restartAfter: 10ms }
+  - { at: 737ms, crash: slim-2, restartAfter: 1ms }
+  - { at: 820ms, crash: validator-3, restartAfter: 30ms }
+  - { at: 903ms, crash: business-2, restartAfter: 10ms }
   - { at: 1177ms, crash: validator-3, restartAfter: 30ms, disk: unsynced, repair: log }
   - { at: 1447ms, crash: business-2, restartAfter: 200ms, disk: kept, repair: log }
   - { at: 400ms, stall: validator-1, for: 100ms }

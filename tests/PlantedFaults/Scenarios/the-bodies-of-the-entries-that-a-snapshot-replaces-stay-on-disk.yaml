@@ -85,15 +85,14 @@ simulation:
     - stateBufferBytes=20000
     - streamWindowBytes=7000
   closing: true
-live: { protocolVersion: 4 }
 safety: { liveness: on }
 faults:
-  - { at: 434ms, crash: validator-5, restartAfter: 30ms, upgrade: true }
-  - { at: 559ms, crash: business-1, restartAfter: 30ms, upgrade: true }
-  - { at: 684ms, crash: validator-4, restartAfter: 1ms, upgrade: true }
-  - { at: 809ms, crash: validator-2, restartAfter: 10ms, upgrade: true }
-  - { at: 934ms, crash: validator-1, restartAfter: 30ms, upgrade: true }
-  - { at: 1059ms, crash: validator-3, restartAfter: 1ms, upgrade: true }
+  - { at: 434ms, crash: validator-5, restartAfter: 30ms }
+  - { at: 559ms, crash: business-1, restartAfter: 30ms }
+  - { at: 684ms, crash: validator-4, restartAfter: 1ms }
+  - { at: 809ms, crash: validator-2, restartAfter: 10ms }
+  - { at: 934ms, crash: validator-1, restartAfter: 30ms }
+  - { at: 1059ms, crash: validator-3, restartAfter: 1ms }
   - { at: 1306ms, crash: business-1, restartAfter: 200ms, disk: kept, repair: log }
   - { at: 1828ms, crash: business-1, restartAfter: 1ms, disk: kept, repair: log }
   - { at: 2689ms, crash: business-1, restartAfter: 1ms, disk: unsynced, repair: identity }

@@ -94,7 +94,6 @@ simulation:
     - catchUpPatienceMs=100
     - versionWaitMs=1000
   closing: true
-live: { protocolVersion: 5 }
 safety: { liveness: on }
 faults:
   - { at: 0s, crash: business-1 }
@@ -107,14 +106,14 @@ faults:
   - { at: 901ms, restart: slim-2 }
   - { at: 0s, crash: slim-3 }
   - { at: 901ms, restart: slim-3 }
-  - { at: 329ms, crash: slim-1, restartAfter: 1ms, upgrade: true }
-  - { at: 422ms, crash: validator-1, restartAfter: 10ms, upgrade: true }
-  - { at: 515ms, crash: business-1, restartAfter: 30ms, upgrade: true }
-  - { at: 608ms, crash: business-2, restartAfter: 10ms, upgrade: true }
-  - { at: 701ms, crash: slim-2, restartAfter: 10ms, upgrade: true }
-  - { at: 794ms, crash: validator-2, restartAfter: 1ms, upgrade: true }
-  - { at: 887ms, crash: validator-3, restartAfter: 1ms, upgrade: true }
-  - { at: 980ms, crash: slim-3, restartAfter: 10ms, upgrade: true }
+  - { at: 329ms, crash: slim-1, restartAfter: 1ms }
+  - { at: 422ms, crash: validator-1, restartAfter: 10ms }
+  - { at: 515ms, crash: business-1, restartAfter: 30ms }
+  - { at: 608ms, crash: business-2, restartAfter: 10ms }
+  - { at: 701ms, crash: slim-2, restartAfter: 10ms }
+  - { at: 794ms, crash: validator-2, restartAfter: 1ms }
+  - { at: 887ms, crash: validator-3, restartAfter: 1ms }
+  - { at: 980ms, crash: slim-3, restartAfter: 10ms }
   - { at: 1443ms, crash: slim-1, restartAfter: 200ms, disk: unsynced, repair: catalog }
   - { at: 1102ms, crash: slim-1, restartAfter: 30ms, disk: unsynced, repair: trail }
   - { at: 847ms, crash: slim-1, restartAfter: 1ms, crashes: 2, disk: torn }

@@ -30,7 +30,7 @@ public sealed class OrderPageTests
     [Theory]
     [InlineData("unknown-disk", "an AMD EPYC")]
     [InlineData("skylake-2ghz-ssd", "an Intel Xeon Processor @ 2.00GHz")]
-    [InlineData("reference-0.1.0-cbf01661", "the cost table reference-0-1-0-cbf01661")]
+    [InlineData("free", "the cost table free")]
     public void The_cores_are_named_by_their_processor_if_the_cost_table_states_it(string table, string cores)
     {
         CostTable costs = ScenarioReader.Read("quickstart", [$"costs={table}"]).Experiment!.Costs;

@@ -67,13 +67,12 @@ public sealed class ClosingTests
     }
 
     [Fact]
-    public void An_upgrade_ends_although_a_validator_has_left_with_the_old_release()
+    public void An_upgrade_ends_although_a_validator_has_left_before_the_agreement()
     {
-        string[] others = ["validator-1", "validator-2", "validator-3", "validator-4", "business-1", "slim-1"];
-        IEnumerable<string> upgrades =
-            others.Select((node, i) => $"{{ at: {900 + (150 * i)}ms, crash: {node}, restartAfter: 10ms, upgrade: true }}");
-        string scenario = Load + Nodes(5) + Quick + Full
-            + $"live: {{ protocolVersion: 4 }}\nfaults: [ {{ at: 400ms, leave: validator-5 }}, {string.Join(", ", upgrades)} ]";
+        string scenario = Load + Nodes(5) + Quick + """
+            simulation: { detail: full, storedProtocol: 4, closing: true, segmentSize: 4KB }
+            faults: [ { at: 0s, crash: slim-1 }, { at: 400ms, leave: validator-5 }, { at: 1500ms, restart: slim-1 } ]
+            """;
 
         Assert.Empty(Given.Unjudged(scenario).Safety.Violations);
         Assert.Contains(Given.Log(scenario), line => line.Contains("all nodes speak protocol version 8", StringComparison.Ordinal));

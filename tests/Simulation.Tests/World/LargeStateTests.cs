@@ -27,12 +27,10 @@ public sealed class LargeStateTests
         Assert.Contains("its disk lacks", result.Stranded?.Finding, StringComparison.Ordinal);
     }
 
-    [Theory]
-    [InlineData("seed: 1", true)]
-    [InlineData("live: { protocolVersion: 7 }", false)]
-    public void Changed_records_make_no_node_write_all_accounts_unless_an_older_release_must_read_them(string more, bool keepsUp)
+    [Fact]
+    public void Changed_records_make_no_node_write_all_accounts()
     {
-        RunResult result = Given.Result($$"""
+        RunResult result = Given.Result("""
             warmup: 3s
             duration: 12s
             deployment: { containers: [ { role: validator, cores: 4, memory: 4GB }, { role: business, cores: 4, memory: 4GB } ] }
@@ -44,10 +42,9 @@ public sealed class LargeStateTests
               records: { existing: 10K }
               mix: [ { name: file, share: 100%, writes: 0, records: { creates: 1, size: 8KB } } ]
               stages: [ { rate: 1K/s, for: rest } ]
-            {{more}}
             """);
 
-        Assert.Equal(keepsUp, result.Throughput.CommittedTps > 950);
+        Assert.InRange(result.Throughput.CommittedTps, 950, 1_050);
     }
 
     [Theory]

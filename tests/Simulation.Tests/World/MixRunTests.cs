@@ -51,19 +51,20 @@ public sealed class MixRunTests
     }
 
     [Theory]
-    [InlineData("validator-1", false)]
-    [InlineData("validator-1 business-1", true)]
-    public void Calls_enter_the_log_only_when_all_nodes_are_upgraded(string upgraded, bool isTaken)
+    [InlineData("", false)]
+    [InlineData(", { at: 1s, restart: slim-1 }", true)]
+    public void Calls_enter_the_log_of_an_upgraded_network_only_when_all_nodes_run(string restart, bool isTaken)
     {
-        IEnumerable<string> faults = upgraded.Split(' ').Select(n => $"{{ at: 1s, crash: {n}, restartAfter: 100ms, upgrade: true }}");
-
         RunResult result = Given.Result($$"""
             duration: 7s
             warmup: 0s
-            deployment: { containers: [ { role: validator, cores: 2, memory: 1GB }, { role: business, cores: 2, memory: 1GB } ] }
-            simulation: { detail: full }
-            live: { protocolVersion: 5 }
-            faults: [ {{string.Join(", ", faults)}} ]
+            deployment:
+              containers:
+                - { role: validator, cores: 2, memory: 1GB }
+                - { role: business, cores: 2, memory: 1GB }
+                - { role: slim, cores: 2, memory: 1GB }
+            simulation: { detail: full, storedProtocol: 5 }
+            faults: [ { at: 0s, crash: slim-1 }{{restart}} ]
             workload: { accounts: { count: 50 }, stages: [ { rate: 20/s, for: rest } ], mix: [ { name: c, share: 100%, cpu: 5us } ] }
             """);
 

@@ -23,27 +23,19 @@ public sealed class PeerProtocolsTests
     private const string Full = Network + "simulation: { detail: full, segmentSize: 4KB }\n";
 
     [Theory]
-    [InlineData(7, true)]
-    [InlineData(6, false)]
-    public void A_network_uses_a_new_version_only_when_all_nodes_are_upgraded(int upgraded, bool isUsed)
+    [InlineData("storedProtocol: 7", ", { at: 1s, restart: slim-2 }", true)]
+    [InlineData("storedProtocol: 7", "", false)]
+    [InlineData("founding: true", "", true)]
+    public void Only_a_network_with_an_older_version_takes_no_transfers_until_all_nodes_run(string start, string restart, bool isUsed)
     {
-        string[] nodes = ["validator-1", "validator-2", "validator-3", "business-1", "business-2", "slim-1", "slim-2"];
-        IEnumerable<string> faults = nodes.Take(upgraded)
-            .Select((node, i) => $"{{ at: {400 * (i + 1)}ms, crash: {node}, restartAfter: 50ms, upgrade: true }}");
+        string scenario = Network + $$"""
+            simulation: { detail: full, {{start}} }
+            faults: [ { at: 0s, crash: slim-2 }{{restart}} ]
+            """;
 
-        string log = LogOf(Full + $"live: {{ protocolVersion: 4 }}\nfaults: [ {string.Join(", ", faults)} ]");
-
-        Assert.Equal(isUsed, log.Contains($"all nodes speak protocol version {PeerVersions.Newest}", StringComparison.Ordinal));
+        Assert.Equal(isUsed, Given.Result(scenario).Throughput.Committed > 0);
+        Assert.Equal(isUsed, LogOf(scenario).Contains($"all nodes speak protocol version {PeerVersions.Newest}", StringComparison.Ordinal));
     }
-
-    [Fact]
-    public void A_run_warns_of_the_nodes_that_an_upgrade_has_left_out() => Assert.StartsWith(
-        "validator-2 and 5 other nodes were not upgraded from protocol version 4.",
-        Given.Result(Full + """
-            live: { protocolVersion: 4 }
-            faults: [ { at: 1s, crash: validator-1, restartAfter: 50ms, upgrade: true } ]
-            """).Warnings.Single(w => w.Code == "faults.upgrade-unfinished").Text,
-        StringComparison.Ordinal);
 
     [Fact]
     public void A_slim_node_that_lost_its_disk_gets_its_archive_from_another() => Assert.Contains("has filled in", LogOf(Full + """

@@ -25,8 +25,8 @@ public sealed class SignatureGroupTests
     [Theory]
     [InlineData("", 10e-6)]
     [InlineData("crypto: { scheme: ecdsa-p256 }", 70e-6)]
-    [InlineData("live: { protocolVersion: 7 }", 70e-6)]
-    public void An_overloaded_node_has_full_groups_where_its_scheme_and_version_allow_them(string setting, double secondsEach)
+    [InlineData("live: { groupSignatures: false }", 70e-6)]
+    public void An_overloaded_node_has_full_groups_where_its_scheme_and_scenario_allow_them(string setting, double secondsEach)
     {
         string scenario = $"{Network}{Groups}{setting}\nworkload: {{ stages: [ {{ rate: 300K/s, for: rest }} ] }}";
 
@@ -53,27 +53,5 @@ public sealed class SignatureGroupTests
         Assert.Equal(1.0 / 7, shares[^1], 1e-12);
         Assert.Equal(shares.OrderDescending(), shares);
         Assert.Equal(costs.VerifyShareAmong(600), costs.VerifyShareAmong(1_200));
-    }
-
-    /// <summary>Some of the irregular transactions have signatures that only version 8 accepts.</summary>
-    [Theory]
-    [InlineData("business-1 validator-1 validator-2 validator-3")]
-    [InlineData("validator-1 validator-2 validator-3 business-1")]
-    [InlineData("business-1 validator-1")]
-    public void Validators_that_check_again_accept_every_batch_during_an_upgrade(string order)
-    {
-        IEnumerable<string> upgrades =
-            order.Split(' ').Select((node, i) => $"{{ at: {300 + (200 * i)}ms, crash: {node}, restartAfter: 10ms, upgrade: true }}");
-
-        CheckedRun run = SimulationRun.Examine(Given.Experiment(Network + Groups + $$"""
-            crypto: { verify: every-validator }
-            workload: { accounts: { count: 100 }, stages: [ { rate: 400/s, for: rest } ] }
-            simulation: { detail: full, closing: true, irregular: 0.6, segmentSize: 64KB }
-            safety: { liveness: on }
-            live: { protocolVersion: 7 }
-            faults: [ {{string.Join(", ", upgrades)}} ]
-            """), null, CancellationToken.None);
-
-        Assert.Empty(run.Violations);
     }
 }

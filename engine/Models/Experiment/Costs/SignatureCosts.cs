@@ -5,13 +5,9 @@ namespace Aurigraph.Experiment;
 /// <summary>Says where the nodes of an experiment check signatures in groups, and what a signature then costs, in nanoseconds.</summary>
 public static class SignatureCosts
 {
-    /// <summary>Whether groups save time, once the protocol version allows them.</summary>
-    public static bool GainsFromGroups(this ExperimentDefinition experiment) =>
-        experiment is { Crypto.Scheme: SignatureScheme.Ed25519, Costs.VerifyGroupSpeedup: > 1 };
-
-    /// <summary>Whether the nodes check groups from their start.</summary>
+    /// <summary>Whether the nodes check signatures in groups, which they do if that saves time.</summary>
     public static bool ChecksInGroups(this ExperimentDefinition experiment) =>
-        experiment.GainsFromGroups() && experiment.Live.ProtocolVersion is null or >= ProtocolVersions.WithSignatureGroups;
+        experiment is { Crypto.Scheme: SignatureScheme.Ed25519, Costs.VerifyGroupSpeedup: > 1, Live.GroupsSignatures: true };
 
     /// <summary>Whether the admitting nodes do so. A single request is checked by itself.</summary>
     public static bool AdmitsInGroups(this ExperimentDefinition experiment) =>
@@ -22,7 +18,7 @@ public static class SignatureCosts
     {
         ExperimentDefinition real = experiment with { Costs = experiment.Costs with { VerifyGroupSpeedup = 2 } };
         bool formsGroups = real.AdmitsInGroups() || (real.ChecksInGroups() && experiment.Crypto.Verify != VerifyAt.Ingress);
-        return formsGroups && !experiment.GainsFromGroups();
+        return formsGroups && !experiment.ChecksInGroups();
     }
 
     /// <summary>The time at an admitting node that has all the load it can take, so that its groups are full.</summary>

@@ -104,9 +104,9 @@ public sealed record CrashFault(
         if (Disk == DiskAfterCrash.Restored && experiment.Simulation.Detail != SimulationDetail.Full)
             yield return ("faults.no-effect", $"`{target}` is restored from a backup, but there are no files to restore, so its disk " +
                 "is simply kept. Set `simulation.detail: full`.");
-        if (Upgrades && (experiment.Live.ProtocolVersion ?? ProtocolVersions.Newest) == ProtocolVersions.Newest)
+        if (Upgrades && experiment.Live.NewestVersion == PeerVersions.Newest)
             yield return ("faults.nothing-to-upgrade", $"`{target}` is upgraded, but speaks the newest protocol version from the start. " +
-                $"Set `live.protocolVersion: {ProtocolVersions.Newest - 1}`.");
+                "Remove `upgrade`. To simulate a network that has yet to move to that version, set `simulation.storedProtocol`.");
     }
 }
 

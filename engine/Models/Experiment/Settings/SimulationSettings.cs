@@ -31,6 +31,10 @@ public sealed record SimulationSettings(SimulationDetail Detail)
     /// <summary>In full detail: whether the validators start with empty disks and found the network, as real ones do.</summary>
     public bool Founding { get; init; }
 
+    /// <summary>In full detail: an older protocol version that the data folders have stored when the run begins; null if the network
+    /// uses one of this release from the start.</summary>
+    public int? StoredProtocol { get; init; }
+
     /// <summary>Whether the run ends with a last transaction of each kind at each admitting node, after all faults are over.</summary>
     public bool Closing { get; init; }
 

@@ -45,10 +45,9 @@ public sealed record WholeCheckpoint(long Bytes, Duration Interval, int Entries)
     /// written, and two bits for each value. That is 16.25 bytes per account, and 48.75 with ordered nonces.</summary>
     public static ByteCount MemoryOf(long accounts, NonceRule nonces) => new(BytesOf(accounts, nonces) * 65 / 32);
 
-    /// <summary>Whether a checkpoint that records have made due may write only the accounts that have changed. Releases that do not speak
-    /// protocol version 8 cannot read such a store.</summary>
-    public static bool CanBeAmended(ExperimentDefinition experiment) => experiment.Storage.WritesWholeCheckpoints
-        && experiment.RecordLimits().HasRecords && experiment.Live.ProtocolVersion is null or >= ProtocolVersions.WithSignatureGroups;
+    /// <summary>Whether a checkpoint that records have made due may write only the accounts that have changed.</summary>
+    public static bool CanBeAmended(ExperimentDefinition experiment) =>
+        experiment.Storage.WritesWholeCheckpoints && experiment.RecordLimits().HasRecords;
 
     /// <summary>The most changed balances and numbers of nonces that such a checkpoint writes. With more, it writes all accounts.</summary>
     /// <param name="recordBytes">The room for changed records. The accounts may take half as much.</param>

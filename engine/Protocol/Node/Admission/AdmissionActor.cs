@@ -19,7 +19,7 @@ internal sealed class AdmissionActor(NodeSettings settings, NodePorts ports, Adm
     private bool _isLocked;
 
     /// <summary>By default, the network has no versions.</summary>
-    public VersionWait Version { get; init; } = new(_ => true);
+    public VersionWait Version { get; init; } = new(() => true);
 
     // The groups that are being checked; null if they may overtake each other. The mempool bounds them.
     private readonly Turns<Checked>? _turns = settings.Origin.KeepsOrder ? new() : null;
@@ -90,9 +90,10 @@ internal sealed class AdmissionActor(NodeSettings settings, NodePorts ports, Adm
 
     private void Receive(TransactionGroup admitted)
     {
-        if (!Version.Allows(admitted))
+        if (!Version.IsAgreed)
         {
-            RejectForVersion(admitted);
+            ports.Probe.On(new Rejected(settings.Self, RejectionReason.Unreachable, admitted, admitted.Count));
+            room.Free(admitted.Count, BytesOf(admitted));
             return;
         }
         (int taken, long bytes) = (admitted.Count, BytesOf(admitted));
@@ -105,20 +106,6 @@ internal sealed class AdmissionActor(NodeSettings settings, NodePorts ports, Adm
             Check(admitted, turn);
     }
 
-    /// <summary>The endpoints check the version for all clients but a load driver. The entrance may have gathered a driver's calls with
-    /// the transactions of others, which must not be refused after their clients have had an answer.</summary>
-    private void RejectForVersion(TransactionGroup group)
-    {
-        if (group is { HasRoom: true, Count: > 1 })
-        {
-            for (int i = 0; i < group.Count; i++)
-                Receive(group.Part(i, 1).Detached());
-            return;
-        }
-        ports.Probe.On(new Rejected(settings.Self, RejectionReason.Unreachable, group, group.Count));
-        room.Free(group.Count, BytesOf(group));
-    }
-
     private void Check(TransactionGroup admitted, long turn)
     {
         bool verifies = _settings.Signed && !admitted.IsVerified;
@@ -129,7 +116,7 @@ internal sealed class AdmissionActor(NodeSettings settings, NodePorts ports, Adm
         {
             OnChecked(new Checked(admitted, null, turn));
         }
-        else if (_settings.GainsFromSignatureGroups && ports.GroupRule.AppliesToAdmission)
+        else if (_settings.GainsFromSignatureGroups)
         {
             _unchecked.Add(new Unchecked(admitted, turn), admitted.Count);
             CheckWaiting();
@@ -172,7 +159,7 @@ internal sealed class AdmissionActor(NodeSettings settings, NodePorts ports, Adm
             SignatureCheck.Verdicts? verdicts = null;
             if (IsReallyChecked(group))
             {
-                check ??= new SignatureCheck(ports.Signatures!, (int)_settings.TransactionBytes, ports.GroupRule.AppliesToAdmission);
+                check ??= new SignatureCheck(ports.Signatures!, (int)_settings.TransactionBytes);
                 verdicts = check.Add(group.Content, group.Count);
             }
             results[i] = new Checked(group, verdicts, turn);

@@ -110,9 +110,9 @@ public sealed class HistoryGuard : ILedgerWitness, INodeProbe, INetworkReceiver
     internal void Found(long ledger) => Judge(() => _trail.Ledger = ledger);
 
     /// <summary>A peer has opened a lane. What waits from an earlier start of it is lost: no comparison will vouch for that.</summary>
-    internal void Greeted(NodeId node, long incarnation, bool compares) => Judge(() =>
+    internal void Greeted(NodeId node, long incarnation) => Judge(() =>
     {
-        if (_rules.Greeted(node, incarnation, compares))
+        if (_rules.Greeted(node, incarnation))
             _held.Remove(node);
     });
 

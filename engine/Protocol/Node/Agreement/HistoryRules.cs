@@ -6,7 +6,7 @@ namespace Aurigraph.Node.Agreement;
 /// <summary>Decides whether a node and its peers have the same history, whom it listens to, and whether it may serve. Pure.</summary>
 /// <remarks>Of two nodes, the one that is ahead looks up the other's head in its trail, and echoes its own point there, so both can
 /// compare. Nodes that differ ignore each other. That alone never stops a node: only one that differs from a majority of the validators
-/// is foreign, so a healthy majority goes on. A peer whose protocol version has no comparisons is trusted.</remarks>
+/// is foreign, so a healthy majority goes on.</remarks>
 /// <param name="self">The node.</param>
 /// <param name="validators">The number of validators in its scenario.</param>
 /// <param name="trail">Its trail, which these rules keep up to date.</param>
@@ -60,15 +60,14 @@ internal sealed class HistoryRules(NodeId self, int validators, LedgerTrail trai
     /// <summary>A peer has opened a lane. If it has restarted, its folder may be another one.</summary>
     /// <param name="node">The peer.</param>
     /// <param name="incarnation">Tells this start of the peer from others.</param>
-    /// <param name="compares">Whether the version of the lane has comparisons.</param>
     /// <returns>Whether this start of the peer is new.</returns>
-    public bool Greeted(NodeId node, long incarnation, bool compares)
+    public bool Greeted(NodeId node, long incarnation)
     {
         bool isNew = _peers.GetValueOrDefault(node)?.Incarnation != incarnation;
         if (isNew)
         {
             bool hasValidator = IsValidator || node.Role == NodeRole.Validator;
-            _peers[node] = new Peer(incarnation, compares && hasValidator, LogIndex.Max(trail.Head.Index, stored));
+            _peers[node] = new Peer(incarnation, hasValidator, LogIndex.Max(trail.Head.Index, stored));
         }
         _peers[node].IsReachable = true;
         return isNew;
@@ -192,16 +191,16 @@ internal sealed class HistoryRules(NodeId self, int validators, LedgerTrail trai
             ? new DivergenceSearch(node, trail, peer.SameBalancesAt < differing ? peer.SameBalancesAt : LogIndex.Zero, differing) : null;
     }
 
-    private bool Confirms(Peer peer) => !Differs(peer) && (!peer.Compares || (peer.SameAt > LogIndex.Zero && peer.SameAt >= _start));
+    private bool Confirms(Peer peer) => !Differs(peer) && peer.SameAt > LogIndex.Zero && peer.SameAt >= _start;
 
     private bool Differs(Peer peer) => peer.DiffersAt is not null || IsOfOtherNetwork(peer);
 
     private bool IsOfOtherNetwork(Peer peer) => trail.Ledger != 0 && peer.Ledger != 0 && peer.Ledger != trail.Ledger;
 
     /// <summary>A validator must not wait for one that is behind it, because that one catches up through it.</summary>
-    private bool MayReplicateWith(Peer peer) => !peer.Compares || (peer.Notice is { } notice
+    private bool MayReplicateWith(Peer peer) => peer.Notice is { } notice
         ? IsCompared(peer) || notice.Head.Index <= trail.Head.Index
-        : trail.Ledger == 0 && _start == LogIndex.Zero);
+        : trail.Ledger == 0 && _start == LogIndex.Zero;
 
     /// <summary>A relay is not compared itself: it follows the validators.</summary>
     private bool MayFollow(NodeId node, Peer peer) => IsConfirmed
@@ -260,7 +259,7 @@ internal sealed class HistoryRules(NodeId self, int validators, LedgerTrail trai
 
     /// <summary>What is known of one start of a peer.</summary>
     /// <param name="Incarnation">Tells it from other starts.</param>
-    /// <param name="Compares">Whether the two nodes compare their histories.</param>
+    /// <param name="Compares">Whether the two nodes compare their histories. They do if one of them is a validator.</param>
     /// <param name="Needed">This node's head when they met. The peer may have another history up to there.</param>
     private sealed record Peer(long Incarnation, bool Compares, LogIndex Needed)
     {

@@ -44,16 +44,12 @@ public sealed class NetworkAgreement : IChore
         (_settings, _ports, _peers, _folder, _node, _history) = (settings, ports, peers, folder, node, history);
         _pace = new NoticePace(settings.Self, settings.Slowdown, runsOwnApplication: settings.Application is not null);
         NodeId[] others = [.. settings.Peers.Nodes.Where(n => n != settings.Self)];
-        _rules = new AgreementRules(others, Newest, settings.Validators.Count, settings.Peers.Admitting)
-        {
-            // A load with calls could not begin until the last validator has joined.
-            Late = settings.Mix is null ? [] : settings.Joining,
-        };
         _stored = folder.Versions;
-        // A node that has agreed on a version and has dropped its record is past the founding, even if its log is still empty.
-        bool isPastFounding = _stored is { Founding: null, State: > PeerVersions.Oldest };
-        if (settings.IsValidator && !isPastFounding)
-            _rules.Founding = MayBeFounding() ? new FoundingRecord(Newest, _stored.Founding?.Met ?? []) : _stored.Founding;
+        _rules = new AgreementRules(others, Newest, settings.Validators.Count)
+        {
+            // A node that has agreed on a version is past the founding, even if its log is still empty.
+            MayBeFounding = settings.IsValidator && _stored.State == PeerVersions.Unagreed && (_stored.IsFounding || IsUnused()),
+        };
         LearnFounders();
         history.Changed += Wake;
     }
@@ -85,23 +81,18 @@ public sealed class NetworkAgreement : IChore
     /// knows it from its founders, and the other nodes hear it from a validator.</summary>
     public Task<long> Ledger => _ledger.Task;
 
-    /// <summary>Whether all nodes have promised to check digests that are BLAKE3 hashes.</summary>
-    internal bool AllowsBlake3 => Uses(PeerVersions.WithBlake3);
-
-    /// <summary>The protocol version that the network uses.</summary>
-    internal int StateVersion
+    /// <summary>Whether the network uses a version of this release, so that the node may admit transactions. Once true, it stays
+    /// true.</summary>
+    internal bool AllowsTransactions
     {
         get
         {
             lock (_gate)
-                return _stored.State;
+                return _stored.State >= PeerVersions.Oldest;
         }
     }
 
     private int Newest => _settings.Peers.NewestVersion;
-
-    /// <summary>Whether the network uses at least this protocol version.</summary>
-    internal bool Uses(int version) => StateVersion >= version;
 
     /// <inheritdoc cref="AgreementRules.LaneUp"/>
     public void LaneUp(NodeId peer, int version) => Change(() =>
@@ -120,9 +111,7 @@ public sealed class NetworkAgreement : IChore
     /// <summary>A peer has opened a lane to this node, and has sent nothing on it yet.</summary>
     /// <param name="peer">The peer.</param>
     /// <param name="incarnation">Tells this start of the peer from others.</param>
-    /// <param name="version">The version of the lane.</param>
-    public void Greeted(NodeId peer, long incarnation, int version) =>
-        _history.Greeted(peer, incarnation, compares: version >= PeerVersions.WithHistories);
+    public void Greeted(NodeId peer, long incarnation) => _history.Greeted(peer, incarnation);
 
     /// <summary>A peer sent a notice. If the peer has another history, its promises are ignored.</summary>
     public void Heard(NodeId peer, PeerNotice notice)
@@ -151,7 +140,8 @@ public sealed class NetworkAgreement : IChore
         return _history.IsComparing ? NoticePace.Soon : RetryAfter;
     }
 
-    private void Wake() => Due?.Invoke();
+    /// <summary>Has <see cref="Advance"/> called soon.</summary>
+    internal void Wake() => Due?.Invoke();
 
     private void Change(Action change)
     {
@@ -161,12 +151,11 @@ public sealed class NetworkAgreement : IChore
     }
 
     /// <summary>Whether this validator has not taken part in a network yet.</summary>
-    private bool MayBeFounding() => _ports.Log.DiskGeneration.Founders switch
+    private bool IsUnused() => _ports.Log.DiskGeneration.Founders switch
     {
         null => true,
-        // A simulation presets the founders on empty disks. Its network counts as new only if that saves waiting for late validators.
-        // Late validators have preset disks too, but they join a running network, so they are not founders.
-        [] when _rules.Late.Count == 0 || _rules.Late.Contains(_settings.Self) => false,
+        // The oldest folders name no founders, and nor do those of a simulated network that exists from the start.
+        [] => false,
         _ => _ports.Log.Recover().State is null,
     };
 
@@ -182,8 +171,7 @@ public sealed class NetworkAgreement : IChore
         lock (_gate)
         {
             _rules.IsFounder = disk.NumberOf(_settings.Self) == disk.Number;
-            if (!_rules.IsFounder)
-                _rules.Founding = null;
+            _rules.MayBeFounding &= _rules.IsFounder;
         }
     }
 
@@ -214,12 +202,12 @@ public sealed class NetworkAgreement : IChore
 
     private void Tell(VirtualTime now)
     {
-        KeyValuePair<NodeId, int>[] lanes;
+        NodeId[] connected;
         lock (_gate)
-            lanes = [.. _rules.Connected.Where(c => c.Value >= PeerVersions.WithNotices)];
-        foreach ((NodeId peer, int version) in lanes)
+            connected = [.. _rules.Connected.Keys];
+        foreach (NodeId peer in connected)
         {
-            (HistoryNotice Notice, bool IsAwaited)? history = version >= PeerVersions.WithHistories ? _history.NoticeFor(peer) : null;
+            (HistoryNotice Notice, bool IsAwaited)? history = _history.NoticeFor(peer);
             var notice = new PeerNotice(_stored.Promised, _stored.State, _settings.Validators.Count)
             {
                 Ledger = _ownLedger,
@@ -227,8 +215,8 @@ public sealed class NetworkAgreement : IChore
             };
             lock (_gate)
             {
-                // The lane may be another one by now, of an older release.
-                if (_rules.Connected.GetValueOrDefault(peer) != version || !_pace.Take(peer, notice, history?.IsAwaited == true, now))
+                // The lane may have gone down meanwhile.
+                if (!_rules.Connected.ContainsKey(peer) || !_pace.Take(peer, notice, history?.IsAwaited == true, now))
                     continue;
             }
             if (_peers.Lanes.Tell(peer, notice) != SendResult.Full)
@@ -242,7 +230,7 @@ public sealed class NetworkAgreement : IChore
     /// because a leader under load may refuse it.</summary>
     private void ProposeSwitch(VirtualTime now)
     {
-        if (_stored.State < PeerVersions.WithHistories || _history.LeadsWithoutSwitch is not { } term
+        if (!AllowsTransactions || _history.LeadsWithoutSwitch is not { } term
             || (term == _proposedSwitch.Term && now - _proposedSwitch.At < RetryAfter))
             return;
         _proposedSwitch = (term, now);

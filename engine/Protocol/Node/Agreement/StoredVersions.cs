@@ -1,3 +1,5 @@
+using Aurigraph.Units;
+
 namespace Aurigraph.Node.Agreement;
 
 /// <summary>The protocol versions that a node has agreed on with its network, as its data folder keeps them. Neither ever falls.</summary>
@@ -6,6 +8,9 @@ namespace Aurigraph.Node.Agreement;
 /// <paramref name="Promised"/>.</param>
 public readonly record struct StoredVersions(int Promised, int State)
 {
-    /// <summary>What a founder remembers of its new network; null on other nodes, and once the network is no longer new.</summary>
-    public FoundingRecord? Founding { get; init; }
+    /// <summary>The versions of a folder that has recorded none.</summary>
+    public static StoredVersions None => new(PeerVersions.Unagreed, PeerVersions.Unagreed);
+
+    /// <summary>Whether a validator began without a network, and has yet to store the version that founders start with.</summary>
+    public bool IsFounding { get; init; }
 }

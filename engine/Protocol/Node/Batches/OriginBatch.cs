@@ -44,9 +44,8 @@ public sealed class OriginBatch(IReadOnlyList<TransactionGroup> groups, int coun
     }
 
     /// <summary>Assembles the body and computes its digest.</summary>
-    /// <param name="usesBlake3">Whether all nodes can check a BLAKE3 digest. Otherwise the digest is a SHA-256 hash.</param>
     /// <param name="pool">Lends the memory of the body; null to allocate it.</param>
-    internal void Assemble(bool usesBlake3, BodyPool? pool)
+    internal void Assemble(BodyPool? pool)
     {
         ReadOnlyMemory<byte> content = Groups[0].Content;
         if (Groups.Count > 1)
@@ -61,7 +60,7 @@ public sealed class OriginBatch(IReadOnlyList<TransactionGroup> groups, int coun
             content = joined;
         }
         Payload = new Payload(Bytes, content);
-        Digest = usesBlake3 ? BatchDigest.Blake3Of(content.Span) : BatchDigest.Of(content.Span);
+        Digest = BatchDigest.Blake3Of(content.Span);
         Checksum = Bytes > OwnBodies.SmallBytes ? Crc32C.Of(content.Span) : 0;
     }
 

@@ -1,5 +1,4 @@
 using Akka.Actor;
-using Aurigraph.Node.Agreement;
 using Aurigraph.Node.Batches;
 using Aurigraph.Node.Dissemination;
 using Aurigraph.Node.Events;
@@ -41,15 +40,10 @@ internal sealed class BatchingActor(NodeSettings settings, NodePorts ports, IAct
     private VirtualTime _closesAt;
     private VirtualTime _timerAt = VirtualTime.Never;
 
-    /// <summary>Knows which digests all nodes can check; null if the network has no versions.</summary>
-    public NetworkAgreement? Agreement { get; init; }
-
     /// <summary>How far the node's ledger has come; null if that is not known.</summary>
     public LedgerProgress? Progress { get; init; }
 
-    /// <summary>A node of an older release holds all records that a batch could name, whatever their kinds.</summary>
-    private int TransactionsMax => _records is not null && Agreement?.Uses(PeerVersions.WithSignatureGroups) == false
-        ? Math.Min(_settings.BatchTransactions, settings.Records.BatchCallsMax) : _settings.BatchTransactions;
+    private int TransactionsMax => _settings.BatchTransactions;
 
     private bool ClosesByAge => _settings.BatchesUnderWay == 0;
 
@@ -185,11 +179,7 @@ internal sealed class BatchingActor(NodeSettings settings, NodePorts ports, IAct
             Self, new BatchDigested(batch, cause, _turns?.Begin() ?? 0));
     }
 
-    private Action<int, int> Assembling(OriginBatch batch)
-    {
-        bool usesBlake3 = Agreement?.AllowsBlake3 ?? true;
-        return (_, _) => batch.Assemble(usesBlake3, ports.Bodies);
-    }
+    private Action<int, int> Assembling(OriginBatch batch) => (_, _) => batch.Assemble(ports.Bodies);
 
     private sealed record BatchAged(VirtualTime Due);
 

@@ -184,12 +184,11 @@ internal sealed class OrderingShell
     {
         (BatchReference batch, OriginSettings origin) = (held.Reference, _settings.Origin);
         BatchBody body = held.Body.Shared();
-        bool usesGroupRule = _ports.GroupRule.AppliesToBatches;
         SignatureCheck? check = held.Body.IsMaterialised && _ports.Signatures is { } verifier
-            ? new SignatureCheck(verifier, (int)origin.TransactionBytes, usesGroupRule)
+            ? new SignatureCheck(verifier, (int)origin.TransactionBytes)
             : null;
         SignatureCheck.Verdicts? verdicts = check?.Add(body.Payload.Content, batch.Count);
-        bool inGroups = usesGroupRule && origin.GainsFromSignatureGroups;
+        bool inGroups = origin.GainsFromSignatureGroups;
         int threads = inGroups ? SignatureGroups.ThreadsFor(batch.Count, origin.VerifyParallelism) : origin.VerifyParallelism;
         _ports.Compute.Run(
             new ComputeJob(ComputeKind.VerifySignatures, batch.Count, batch.Bytes, threads, check is null ? null : check.Run)

@@ -23,9 +23,6 @@ public ref struct EventReader(ReadOnlySpan<byte> fields, VirtualTime at, Virtual
     /// <summary>When the event happened, from the start of the run.</summary>
     public VirtualTime Now { get; } = FromStart(at, start, drift);
 
-    /// <summary>Whether all fields have been read.</summary>
-    public readonly bool IsAtEnd => _left.IsEmpty;
-
     /// <summary>Reads a byte.</summary>
     public byte Byte() => Take(1)[0];
 

@@ -9,12 +9,9 @@ public interface IPeerLanes
     /// <summary>The protocol version of the lane to a peer; 0 while it is down.</summary>
     int VersionOf(NodeId peer, TrafficClass trafficClass);
 
-    /// <summary>Whether a peer knew queries for the commit index when its lane was last up; null if it never was.</summary>
-    bool? KnowsQueries(NodeId peer);
-
     /// <summary>Connects to a peer before there is something to send to it.</summary>
     void Connect(NodeId peer);
 
-    /// <summary>Sends a notice on a control lane whose version has notices. It is lost only if the lane goes down.</summary>
+    /// <summary>Sends a notice on a control lane. It is lost only if the lane goes down.</summary>
     SendResult Tell(NodeId peer, PeerNotice notice);
 }

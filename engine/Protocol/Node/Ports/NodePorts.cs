@@ -1,4 +1,3 @@
-using Aurigraph.Node.Agreement;
 using Aurigraph.Node.Batches;
 using Aurigraph.Node.Calls;
 using Aurigraph.Units;
@@ -50,9 +49,6 @@ public sealed record NodePorts
 
     /// <summary>Learns which calls are running; null if nothing watches. The node sets this itself.</summary>
     internal CallWatch? Calls { get; init; }
-
-    /// <summary>Says by which rule signatures are judged. The node sets this itself.</summary>
-    internal SignatureRule GroupRule { get; init; } = new(agreement: null, PeerVersions.Newest);
 
     /// <summary>Sends answers to clients of the key-value store. By default, answers are discarded.</summary>
     public IClientPort Clients { get; init; } = NoClients.Instance;

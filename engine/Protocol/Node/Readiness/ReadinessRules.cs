@@ -37,13 +37,11 @@ internal sealed class ReadinessRules(ReadinessLimits limits, bool admits, bool f
         if (report.AskedAt < startedAt || report.AskedAt > now || report.AskedAt < _contactAt)
             return;
         _neededAt = report.AnotherServes ? null : report.AskedAt;
-        OnContact(report.Commit, report.AskedAt, now);
+        _committed = LogIndex.Max(_committed, report.Commit);
+        if (IsCutOff(now))
+            (_due, _dueNext, _hasCaughtUp) = (_committed, (_committed, now), false);
+        _contactAt = report.AskedAt;
     }
-
-    /// <summary>Takes a sign of life from a network whose leader may not know how to answer. It proves only that messages arrive.</summary>
-    /// <param name="committed">An index that the sender knows to be committed.</param>
-    /// <param name="now">The time.</param>
-    public void OnSignOfLife(LogIndex committed, VirtualTime now) => OnContact(committed, now, now);
 
     /// <summary>Judges the node. Call it at least once in each <see cref="ReadinessLimits.QueryInterval"/>.</summary>
     /// <param name="committed">The last index that the node itself knows to be committed.</param>
@@ -66,14 +64,6 @@ internal sealed class ReadinessRules(ReadinessLimits limits, bool admits, bool f
         }
         string lag = $"entry {_due} is committed, but entry {applied} is the last one applied";
         return new Standing(IsNeeded(now) ? null : lag, lag, IsCutOff: false);
-    }
-
-    private void OnContact(LogIndex committed, VirtualTime at, VirtualTime now)
-    {
-        _committed = LogIndex.Max(_committed, committed);
-        if (IsCutOff(now))
-            (_due, _dueNext, _hasCaughtUp) = (_committed, (_committed, now), false);
-        _contactAt = at;
     }
 
     private void Observe(LogIndex committed, LogIndex applied, VirtualTime now)

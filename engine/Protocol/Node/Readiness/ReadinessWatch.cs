@@ -25,15 +25,12 @@ public sealed class ReadinessWatch
 
     // Who has answered since the last query; none if nobody has.
     private NodeId _answering;
-
-    // Whether the leader may run a release that answers no queries, so that the node must go by what it receives.
-    private bool _trustsSignsOfLife;
     private bool _wasInTouch;
 
     /// <summary>Creates the watch of a node that is not ready yet.</summary>
     /// <param name="settings">The settings of the node.</param>
     /// <param name="ports">Its clock and its network.</param>
-    /// <param name="lanes">Tell which peers know queries.</param>
+    /// <param name="lanes">Tell which peers are connected.</param>
     /// <param name="position">Knows where the node stands.</param>
     /// <param name="history">Knows whether it has the same history as its network; null if that is not checked.</param>
     /// <param name="voters">Knows the members; null unless the node is a validator.</param>
@@ -53,6 +50,14 @@ public sealed class ReadinessWatch
     /// <summary>Knows whether a call holds the node up; null if calls are not watched.</summary>
     internal CallWatch? Calls { get; init; }
 
+    /// <summary>Knows the protocol version of the network; null if the node agrees on none.</summary>
+    internal NetworkAgreement? Agreement { get; init; }
+
+    private string? VersionObstacle => _settings.IsOrigin && Agreement is { AllowsTransactions: false }
+        ? $"it admits no transactions until the network uses protocol version {PeerVersions.Oldest}; start the nodes that "
+            + "`protocol.waitingFor` names at /api/v11/info of a validator"
+        : null;
+
     private VirtualTime Now => _ports.Clock.Now;
 
     private bool FollowsLog => _settings.IsValidator || _settings.Follow != StreamContent.None;
@@ -67,7 +72,7 @@ public sealed class ReadinessWatch
             standing = _rules.Judge(position.Commit, position.Applied, Now);
         string? doubt = _history?.Obstacle;
         string? otherHistory = _history is { IsApart: true } ? doubt : null;
-        string? waiting = position.Obstacle ?? standing.NotReady ?? doubt;
+        string? waiting = position.Obstacle ?? standing.NotReady ?? doubt ?? VersionObstacle;
         if (waiting is not null && Calls?.InterruptionAfter(position.Applied) is { } interruption)
             waiting = $"{waiting}; {interruption}";
         return standing with
@@ -95,11 +100,6 @@ public sealed class ReadinessWatch
             case ConsensusMessage { Message.Term: var term }:
                 lock (_gate)
                     _reporter?.OnHeard(from, term, Now);
-                if (Volatile.Read(ref _trustsSignsOfLife) && _position.Current is var position && position.Leader == from)
-                    OnSignOfLife(position.Commit);
-                break;
-            case StreamBatch batch when Volatile.Read(ref _trustsSignsOfLife):
-                OnSignOfLife(batch.Applied);
                 break;
             default:
                 break;
@@ -110,7 +110,6 @@ public sealed class ReadinessWatch
     /// <returns>The pause until the next call.</returns>
     internal Duration Ask()
     {
-        CheckForOlderLeader();
         Standing standing = Judge();
         var query = new CommitQuery(Now, servesClients: _settings.IsOrigin && standing == default);
         NodeId answering;
@@ -121,24 +120,6 @@ public sealed class ReadinessWatch
 
         _wasInTouch |= !standing.IsCutOff;
         return _wasInTouch ? _limits.QueryInterval : _limits.QueryInterval / HasteAtStart;
-    }
-
-    private void CheckForOlderLeader()
-    {
-        NodeId leader = _position.Current.Leader;
-        // No leader announces itself to a node below a relay, or to one that neither follows the log nor admits transactions.
-        bool hearsLeader = _settings.Parent.IsNone && (FollowsLog || _settings.IsOrigin);
-        NodeId[] older = [.. _settings.Validators.Where(v => (v == leader || !hearsLeader) && _lanes.KnowsQueries(v) == false)];
-        Volatile.Write(ref _trustsSignsOfLife, older.Length > 0);
-        // An idle network sends nothing to a node that does not follow the log.
-        if (!FollowsLog && Array.Exists(older, IsConnected))
-            OnSignOfLife(LogIndex.Zero);
-    }
-
-    private void OnSignOfLife(LogIndex committed)
-    {
-        lock (_gate)
-            _rules.OnSignOfLife(committed, Now);
     }
 
     private void Answer(NodeId asker, CommitQuery query)
@@ -158,7 +139,7 @@ public sealed class ReadinessWatch
     {
         if (to == _settings.Self)
             Receive(to, message);
-        else if (IsConnected(to) && _lanes.KnowsQueries(to) == true)
+        else if (IsConnected(to))
             _ports.Network.Send(to, message, TrafficClass.Control);
     }
 

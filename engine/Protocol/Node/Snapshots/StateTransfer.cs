@@ -41,9 +41,7 @@ internal sealed class StateTransfer
         _courier = new SnapshotCourier<SnapshotSource>(settings.Replica.SnapshotRate, SendPart, OnEnded, settings.Slowdown)
         {
             FrameRoom = settings.Frames.SnapshotBytes,
-            // An older release drops what exceeds the smallest window.
-            WindowOf = node => ports.Peers?.Lanes.VersionOf(node, TrafficClass.Bulk) < PeerVersions.WithSignatureGroups ? 0
-                : settings.SnapshotWindowBytes(node),
+            WindowOf = settings.SnapshotWindowBytes,
             Budget = settings.Replica.StreamBudget.Bytes,
             PartBytesMax = settings.SnapshotPartBytes,
         };

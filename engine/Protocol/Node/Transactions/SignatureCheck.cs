@@ -6,8 +6,7 @@ namespace Aurigraph.Node.Transactions;
 /// <summary>Checks the signatures of one or more submissions or bodies, on several threads.</summary>
 /// <param name="verifier">Checks the signatures.</param>
 /// <param name="transferBytes">The size of a plain transfer with its signature.</param>
-/// <param name="usesGroupRule">Whether <see cref="ITransactionVerifier.VerifyTogether"/> judges.</param>
-internal sealed class SignatureCheck(ITransactionVerifier verifier, int transferBytes, bool usesGroupRule)
+internal sealed class SignatureCheck(ITransactionVerifier verifier, int transferBytes)
 {
     private readonly List<ReadOnlyMemory<byte>> _transactions = [];
     private readonly List<bool> _areValid = [];
@@ -32,13 +31,7 @@ internal sealed class SignatureCheck(ITransactionVerifier verifier, int transfer
         int to = (int)((long)_transactions.Count * (part + 1) / parts);
         ReadOnlySpan<ReadOnlyMemory<byte>> transactions = CollectionsMarshal.AsSpan(_transactions)[from..to];
         Span<bool> areValid = CollectionsMarshal.AsSpan(_areValid)[from..to];
-        if (usesGroupRule)
-        {
-            verifier.VerifyTogether(transactions, areValid);
-            return;
-        }
-        for (int i = 0; i < transactions.Length; i++)
-            areValid[i] = verifier.Verify(transactions[i].Span);
+        verifier.VerifyTogether(transactions, areValid);
     }
 
     /// <summary>The verdicts on the transactions of one <see cref="Add"/>. They are known once all parts have run.</summary>

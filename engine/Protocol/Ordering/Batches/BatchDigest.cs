@@ -5,8 +5,8 @@ using System.Security.Cryptography;
 
 namespace Aurigraph.Ordering.Batches;
 
-/// <summary>The digest of a body. A materialised body has its BLAKE3 hash, or its SHA-256 hash if the network's protocol version is older
-/// than <see cref="Units.PeerVersions.WithBlake3"/>. Any other has a made-up 64-bit value, followed by zeros.</summary>
+/// <summary>The digest of a body. A materialised body has its BLAKE3 hash, or its SHA-256 hash if it was stored before protocol version
+/// 7. Any other has a made-up 64-bit value, followed by zeros.</summary>
 /// <param name="A">Bytes 0 to 7, little-endian.</param>
 /// <param name="B">Bytes 8 to 15, little-endian.</param>
 /// <param name="C">Bytes 16 to 23, little-endian.</param>

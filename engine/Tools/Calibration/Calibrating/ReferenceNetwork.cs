@@ -126,7 +126,7 @@ public sealed record ReferenceNetwork(string Name, (int Processes, int Nodes) Va
         string slim = Slim > 0 ? $", {Containers("slim", 1, Slim)}" : "";
         string whole = IsWhole ? ", checkpointInterval: 3s, nonces: ordered" : "";
         // Signatures fill the machine only if they are checked one by one. With groups, the driver could not sign enough of them.
-        int version = FillsMachine ? ProtocolVersions.WithSignatureGroups - 1 : ProtocolVersions.Newest;
+        string groups = FillsMachine ? "false" : "true";
         string latency = IsEmulated ? "2ms" : "10us";
         return FormattableString.Invariant($$"""
             schema: aurigraph.sim/1
@@ -139,7 +139,7 @@ public sealed record ReferenceNetwork(string Name, (int Processes, int Nodes) Va
               containers: [ {{Containers("validator", Validators.Processes, Validators.Nodes)}},
                 {{Containers("business", 1, Business)}}{{slim}} ]
             network: { default: { latency: {{latency}} }, local: { latency: {{latency}}, bandwidth: 25Gbps } }
-            live: { emulateNetwork: {{(IsEmulated ? "true" : "false")}}, protocolVersion: {{version}} }
+            live: { emulateNetwork: {{(IsEmulated ? "true" : "false")}}, groupSignatures: {{groups}} }
             consensus: { electionTimeout: {{ElectionTimeoutMs}}ms, heartbeat: {{HeartbeatMs}}ms }
             batching: { maxDelay: {{BatchMs}}ms, maxTransactions: {{BatchMax}} }
             runtime: { start: cold }

@@ -59,6 +59,6 @@ internal sealed class VerifyGroupSpeedupProbe : ICostProbe
     private void CheckSingles()
     {
         for (int i = 0; i < SinglesAtOnce; i++)
-            _areValid[i] = _verifier.Verify(_transactions[i].Span);
+            _areValid[i] = _keys.Verify(i, _transactions[i].Span);
     }
 }

@@ -51,7 +51,7 @@ internal sealed class DrawnProcedures(Swarm swarm, Outline outline)
         yield return $"{{ at: {100 + swarm.Below("leave", 1_500)}ms, leave: {leaving} }}";
     }
 
-    /// <summary>The nodes restart one after the other with the newest protocol version. Sometimes one of them is left behind.</summary>
+    /// <summary>The whole network was stopped for an upgrade. Some of its nodes start late, and others restart meanwhile.</summary>
     private IEnumerable<string> Upgrade()
     {
         const string Name = "upgrade";
@@ -59,12 +59,17 @@ internal sealed class DrawnProcedures(Swarm swarm, Outline outline)
             yield break;
         List<string> nodes = [.. Roles.SelectMany(outline.NodesOf)];
         int step = Math.Max(1, outline.LoadMs / swarm.Pick(Name, 2, 4) / nodes.Count);
-        int left = swarm.Chance(Name, 0.2) ? 1 : 0;
-        for (int at = 100 + swarm.Below(Name, outline.LoadMs / 4); nodes.Count > left; at += step)
+        for (int at = 1 + swarm.Below(Name, step); nodes.Count > 0; at += step)
         {
             string node = swarm.Pick(Name, [.. nodes]);
             nodes.Remove(node);
-            yield return $"{{ at: {at}ms, crash: {node}, restartAfter: {swarm.Pick(Name, 1, 10, 30)}ms, upgrade: true }}";
+            if (swarm.Chance(Name, 0.5))
+            {
+                yield return $"{{ at: {at}ms, crash: {node}, restartAfter: {swarm.Pick(Name, 1, 10, 30)}ms }}";
+                continue;
+            }
+            yield return $"{{ at: 0s, crash: {node} }}";
+            yield return $"{{ at: {at}ms, restart: {node} }}";
         }
     }
 

@@ -1,4 +1,5 @@
 using Aurigraph.Experiment;
+using Aurigraph.Units;
 
 namespace Aurigraph.Fuzzing.Drawing;
 
@@ -54,7 +55,7 @@ internal sealed class DrawnSettings(Swarm swarm, Outline outline)
         swarm.Always("simulation.founding", outline.Has(Feature.Founding));
         DrawnConstants.Draw(swarm, outline);
         if (outline.Has(Feature.OlderVersion))
-            swarm.Always("live.protocolVersion", OlderVersions);
+            swarm.Always("simulation.storedProtocol", OlderVersions);
         if (outline.Has(Feature.Retention))
             swarm.Always("storage.retention", "200ms", "1s", "30d");
         // A crash can meet a start only if that takes time.
@@ -62,7 +63,7 @@ internal sealed class DrawnSettings(Swarm swarm, Outline outline)
             swarm.Always("runtime.startup", "3ms", "10ms");
     }
 
-    private static int[] OlderVersions => [.. Enumerable.Range(ProtocolVersions.Oldest, ProtocolVersions.Newest - ProtocolVersions.Oldest)];
+    private static int[] OlderVersions => [.. Enumerable.Sequence(PeerVersions.Unagreed + 1, PeerVersions.Oldest - 1, 1)];
 
     /// <summary>The size of a segment that the load fills in about so many milliseconds. With a smaller one, each checkpoint would free
     /// several segments. With a larger one, few crashes would meet the start of a segment.</summary>
@@ -288,7 +289,8 @@ internal sealed class DrawnSettings(Swarm swarm, Outline outline)
     private void RealProcesses()
     {
         swarm.Sometimes("live.emulateNetwork", true, true, false);
-        swarm.Sometimes("live.protocolVersion", ProtocolVersions.Oldest, ProtocolVersions.Newest - 1, ProtocolVersions.Newest);
+        swarm.Sometimes("live.protocolVersion", PeerVersions.Oldest, PeerVersions.Newest);
+        swarm.Sometimes("live.groupSignatures", true, false);
     }
 
     private void Clients()

@@ -31,7 +31,7 @@ internal sealed class ReferenceCostLines
     /// <summary>The table of this release.</summary>
     public static ReferenceCostLines Current { get; } = new(ReferenceTables.Default);
 
-    /// <summary>The tables of all releases.</summary>
+    /// <summary>The tables that the catalog keeps.</summary>
     public static IReadOnlyList<ReferenceCostLines> Kept => KeptTables.Value;
 
     /// <summary>The name of the table in the catalog.</summary>
@@ -40,15 +40,9 @@ internal sealed class ReferenceCostLines
     /// <summary>Identifies the table in golden files, by its date and a digest of its content.</summary>
     public string Fingerprint { get; }
 
-    /// <summary>The table with which a golden file was recorded; null if the catalog lacks it, or the file has none of its lines.</summary>
-    public static ReferenceCostLines? Of(Golden golden)
-    {
-        if (golden.ReferenceCosts is { } named)
-            return named == Current.Fingerprint ? Current : Kept.FirstOrDefault(table => table.Fingerprint == named);
-        // The file has a copy, in which its scenario may have replaced some costs. Its version is no guide: 0.1.0 had two tables.
-        int Shared(ReferenceCostLines table) => table._lines.Intersect(golden.Scenario, StringComparer.Ordinal).Count();
-        return Kept.Prepend(Current).Where(table => Shared(table) > 0).MaxBy(Shared);
-    }
+    /// <summary>The table with which a golden file was recorded; null if the catalog lacks it, or the file names none.</summary>
+    public static ReferenceCostLines? Of(Golden golden) =>
+        golden.ReferenceCosts == Current.Fingerprint ? Current : Kept.FirstOrDefault(table => table.Fingerprint == golden.ReferenceCosts);
 
     /// <summary>Gives the keys of a golden file the costs that it has left out, as far as a new run has them too. If the values of its
     /// table are unknown, only a cost that the new run does not take from its own table counts as changed.</summary>

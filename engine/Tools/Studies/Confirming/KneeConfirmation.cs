@@ -64,7 +64,7 @@ public sealed class KneeConfirmation(ILedgerWorlds worlds, Func<double> machineS
         string pace = load.Slowdown > 1 ? Invariant($"{load.Slowdown} times slower") : "at full speed";
         say($"{scenario.Experiment.Name}: {NumberFormat.Plural(running.Experiment.Deployment.AllNodes.Count(), "real node")} run twice, "
             + $"{pace}. Their loads take {NumberFormat.Span(2 * load.RealTime.Seconds)}. The first load is an overload.");
-        if (OlderVersionFor(scenario.Experiment) is [var held])
+        if (SingleChecksFor(scenario.Experiment) is [var held])
         {
             say($"The cost table has no `verifyGroupSpeedup`, so the real nodes also check signatures one by one ({held}). "
                 + "To let them check groups, use a table from `calibrate`.");
@@ -191,12 +191,12 @@ public sealed class KneeConfirmation(ILedgerWorlds worlds, Func<double> machineS
 
     /// <summary>Real nodes must do the work that the simulation charges. If they checked groups and it did not, the overload would
     /// overload nothing, and the slowdown would leave them too little room.</summary>
-    private static string[] OlderVersionFor(ExperimentDefinition design) =>
-        design.OverstatesSignatures() ? [Invariant($"live.protocolVersion={ProtocolVersions.WithSignatureGroups - 1}")] : [];
+    private static string[] SingleChecksFor(ExperimentDefinition design) =>
+        design.OverstatesSignatures() ? ["live.groupSignatures=false"] : [];
 
     private RunResult Measure(LoadedScenario scenario, ConfirmingLoad load)
     {
-        string[] overrides = [.. scenario.Overrides, .. load.Overrides, .. OlderVersionFor(scenario.Experiment)];
+        string[] overrides = [.. scenario.Overrides, .. load.Overrides, .. SingleChecksFor(scenario.Experiment)];
         ScenarioReading reading = ScenarioReader.Read(scenario.File, overrides);
         if (!reading.IsValid)
             throw new PredictionException($"The scenario cannot run with a steady load: {reading.Errors[0].Message}");

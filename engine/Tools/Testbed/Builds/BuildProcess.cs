@@ -1,7 +1,6 @@
 using System.ComponentModel;
 using System.Diagnostics;
 using Aurigraph.Experiment;
-using Aurigraph.Live.Journal;
 using Aurigraph.Live.Time;
 using Aurigraph.Measurement;
 using Aurigraph.Reports.Comparison;
@@ -10,7 +9,6 @@ using Aurigraph.Runs;
 using Aurigraph.Testbed.Processes;
 using Aurigraph.Testbed.Speed;
 using Aurigraph.Units;
-using Aurigraph.Worlds.Journal;
 
 namespace Aurigraph.Testbed.Builds;
 
@@ -41,12 +39,11 @@ internal sealed class BuildProcess(ProgramCommand command, string name, LoadedSc
         using var janitor = new Janitor(folder, [], process.Id);
         using CancellationTokenRegistration stop = cancellation.Register(janitor.CleanUp);
         Task<string[]> errors = Task.Run(() => Lines(process.StandardError).TakeLast(LinesKept).ToArray(), CancellationToken.None);
-        (VirtualTime start, MachineSpeed? speed) = Watch(process);
+        MachineSpeed? speed = Watch(process);
         cancellation.ThrowIfCancellationRequested();
         try
         {
-            var run = new BuildRun(isOfThisBuild, Summary(process.ExitCode, errors.GetAwaiter().GetResult()), speed);
-            return run.HasCpuFigures ? run : run.With(CpuFromJournals(start, run.Figure("committedTps") ?? 0));
+            return new BuildRun(isOfThisBuild, Summary(process.ExitCode, errors.GetAwaiter().GetResult()), speed);
         }
         finally
         {
@@ -79,14 +76,14 @@ internal sealed class BuildProcess(ProgramCommand command, string name, LoadedSc
     }
 
     /// <summary>Waits for the end of the run. Its first line of figures comes one second after the start of the load.</summary>
-    private (VirtualTime Start, MachineSpeed? Speed) Watch(Process process)
+    private MachineSpeed? Watch(Process process)
     {
         _ = Lines(process.StandardOutput).FirstOrDefault(line => line.StartsWith('{'));
         VirtualTime start = MonotonicClock.Instance.Now - Duration.FromSeconds(1);
         using var sampler = new SpeedSampler(start, _experiment.LoadTime);
         process.StandardOutput.BaseStream.CopyTo(Stream.Null);
         process.WaitForExit();
-        return (start, MachineSpeed.Of(sampler.Stop(), _experiment.Warmup, _experiment.LoadTime));
+        return MachineSpeed.Of(sampler.Stop(), _experiment.Warmup, _experiment.LoadTime);
     }
 
     private static IEnumerable<string> Lines(StreamReader reader)
@@ -102,29 +99,5 @@ internal sealed class BuildProcess(ProgramCommand command, string name, LoadedSc
             return ResultFile.Read(file);
         throw new BuildRunException(FormattableString.Invariant($"{name} gave no result that can be compared (exit code {code}). ")
             + "Check that it can run this scenario with `run --live`.") { ExitCode = code, Output = output };
-    }
-
-    private CpuFigures CpuFromJournals(VirtualTime start, double committedTps)
-    {
-        try
-        {
-            return UsageLog.PerTransaction(
-                _experiment.Deployment.AllNodes.Select(UsageOf), start + _experiment.Warmup, start + _experiment.LoadTime, committedTps);
-        }
-        catch (Exception problem) when (problem is FormatException or InvalidDataException)
-        {
-            throw new BuildRunException($"the journals of {name} cannot be read: {problem.Message} Use release 0.4.0 or later.", problem);
-        }
-    }
-
-    private UsageLog UsageOf(NodeId node)
-    {
-        var usage = new UsageLog();
-        foreach (JournalRecord record in MappedJournal.Read(_nodes.JournalOf(node)))
-        {
-            if (record.Event(VirtualTime.Zero) is ResourcesUsed used)
-                usage.Add(record.At, used.Sample);
-        }
-        return usage;
     }
 }

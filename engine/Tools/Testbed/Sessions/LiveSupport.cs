@@ -2,6 +2,7 @@ using Aurigraph.Experiment;
 using Aurigraph.Node.Transactions;
 using Aurigraph.Testbed.Emulation;
 using Aurigraph.Testbed.Faults;
+using Aurigraph.Units;
 
 namespace Aurigraph.Testbed.Sessions;
 
@@ -42,6 +43,9 @@ public static class LiveSupport
                 $"snapshots of a node; live runs support at most {MaxAccounts}";
         if (experiment.Workload.UsesTls && experiment.Live.Certificates is null)
             yield return "workload.client.tls: nodes need a certificate for that; set `live.certificates`, or remove the key";
+        if (experiment.Live.ProtocolVersion is { } held and < PeerVersions.Oldest)
+            yield return $"live.protocolVersion: this release no longer speaks version {held}; remove the key. If a network is held at " +
+                "that version, first follow \"From an older protocol version\" in docs/operating/upgrades.md";
         if (!experiment.Consensus.Protocol.ToleratesFailures && experiment.FirstMembers.Skip(1).Any())
             yield return $"consensus.protocol: `{experiment.Consensus.Protocol.Name}` loses acknowledged transactions if one " +
                 "validator loses its disk; live runs need another protocol, or a single validator";

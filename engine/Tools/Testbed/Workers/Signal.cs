@@ -14,7 +14,7 @@ internal sealed record Signal(SignalKind Kind, string Name, string Build, int Sl
     /// <summary>In a hello: the host that the worker stands for; null if it offers to run jobs.</summary>
     public string? Host { get; init; }
 
-    /// <summary>In a refusal: its cause and remedy. A coordinator of 0.2.0 gives none, and refuses only other builds.</summary>
+    /// <summary>In a refusal: its cause and remedy.</summary>
     public string? Reason { get; init; }
 
     /// <summary>The reason for refusing a worker of another build.</summary>

@@ -58,11 +58,8 @@ internal sealed class WorkerSession
     }
 
     /// <summary>The coordinator has refused the worker.</summary>
-    public void NoteRefusal(Signal refusal)
-    {
-        string reason = refusal.Reason ?? Signal.OtherBuild(_host, Settings.Build, refusal.Build);
-        End.TrySetException(new ClusterException($"The coordinator at {Place} refused worker {_name}. {reason}"));
-    }
+    public void NoteRefusal(Signal refusal) =>
+        End.TrySetException(new ClusterException($"The coordinator at {Place} refused worker {_name}. {refusal.Reason}"));
 
     /// <summary>Someone at an IP address has shown other credentials.</summary>
     public void NoteRejection(string from)

@@ -35,9 +35,6 @@ internal static class ClientFrames
     /// <summary>Validator to driver: the answer to such a request.</summary>
     public const byte Operated = 7;
 
-    /// <summary>The first protocol version that has <see cref="Offer"/> and <see cref="Grant"/>.</summary>
-    public const int VersionWithOffers = 5;
-
     /// <summary>Bytes of a submission before its due times.</summary>
     public const int SubmitHeader = 12;
 

@@ -68,8 +68,6 @@ public sealed class LoadDriver : IAsyncDisposable
             Latency = experiment.Live.EmulateNetwork ? experiment.Workload.ClientLatency : Duration.Zero,
             Secret = ClusterSecret.Load(experiment.Live.Secret),
             Security = Security,
-            // An older node would take a call that has the size of a transfer for one, and newer nodes would then execute it.
-            OldestVersion = experiment.Workload.Mix is null ? PeerVersions.Oldest : experiment.VersionForCalls(),
         };
         bool isOrdered = experiment.Storage.Nonces == NonceRule.Ordered;
         if (isOrdered && driver != 0)

@@ -37,9 +37,6 @@ public sealed class ClientConnection : IFrameSink, IDisposable
     /// <summary>Address of the other side; null if the system does not know it.</summary>
     public EndPoint? Remote { get; }
 
-    /// <summary>The newest protocol version that both sides speak. Only for the dialling side.</summary>
-    public int Version { get; private init; }
-
     /// <summary>Free for use by the protocol on top.</summary>
     public object? State { get; set; }
 
@@ -63,7 +60,6 @@ public sealed class ClientConnection : IFrameSink, IDisposable
             options.ScenarioDigest, options.Cluster, Handshake.NewChallenge())
         {
             Application = options.Application,
-            Oldest = (ushort)options.OldestVersion,
         };
         var redial = new Redial(RedialPace.ForSilence(options.ElectionTimeout), options.Time);
         (ITransport transport, GreetingAnswer answer) = await Dialer.ConnectAsync(
@@ -72,10 +68,7 @@ public sealed class ClientConnection : IFrameSink, IDisposable
             .ConfigureAwait(false);
         var limits = new LaneLimits(
             options.Chunk.Bytes, Math.Min(options.Window.Bytes, answer.Window), options.Buffer.Bytes, (int)options.MaxFrame.Bytes);
-        var connection = new ClientConnection(ShapedTransport.Delayed(transport, options.Latency), answer.Node, address, limits, arrivals)
-        {
-            Version = Math.Min(greeting.Version, answer.Version),
-        };
+        var connection = new ClientConnection(ShapedTransport.Delayed(transport, options.Latency), answer.Node, address, limits, arrivals);
         arrivals.Opened(connection);
         connection.Completion = connection.RunAsync();
         return connection;

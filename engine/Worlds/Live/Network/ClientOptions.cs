@@ -35,9 +35,6 @@ public sealed record ClientOptions
     /// <summary>Emulated latency of what is sent to the node.</summary>
     public Duration Latency { get; init; }
 
-    /// <summary>The oldest protocol version that the node may speak.</summary>
-    public int OldestVersion { get; init; } = PeerVersions.Oldest;
-
     /// <summary>The secret of the cluster.</summary>
     public ClusterSecret Secret { get; init; } = ClusterSecret.None;
 

@@ -1,4 +1,3 @@
-using Aurigraph.Experiment;
 using Aurigraph.Live.Network.Agreement;
 using Aurigraph.Node.Agreement;
 using Aurigraph.Units;
@@ -22,7 +21,7 @@ internal readonly record struct Greeting(
     ReadOnlyMemory<byte> Digest, string Cluster, ReadOnlyMemory<byte> Challenge)
 {
     /// <summary>The oldest protocol version that the sender speaks.</summary>
-    public ushort Oldest { get; init; } = (ushort)ProtocolVersions.Oldest;
+    public ushort Oldest { get; init; } = PeerVersions.Oldest;
 
     /// <summary>All versions that the sender speaks.</summary>
     public VersionRange Versions => new(Oldest, Version);
@@ -48,16 +47,13 @@ internal readonly record struct GreetingAnswer(
     ReadOnlyMemory<byte> Digest, string Cluster, string Text)
 {
     /// <inheritdoc cref="Greeting.Oldest"/>
-    public ushort Oldest { get; init; } = (ushort)ProtocolVersions.Oldest;
+    public ushort Oldest { get; init; } = PeerVersions.Oldest;
 
     /// <inheritdoc cref="Greeting.Versions"/>
     public VersionRange Versions => new(Oldest, Version);
 
     /// <inheritdoc cref="Greeting.Release"/>
     public string Release { get; init; } = ProgramRelease.Text;
-
-    /// <summary>Whether the node knows <see cref="Aurigraph.Node.Wire.CommitQuery"/> and its answer. Releases up to 0.3.0 do not.</summary>
-    public bool KnowsQueries { get; init; } = true;
 
     /// <inheritdoc cref="Greeting.Application"/>
     public string Application { get; init; } = "";

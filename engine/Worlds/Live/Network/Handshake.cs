@@ -1,7 +1,6 @@
 using System.Buffers.Binary;
 using System.Security.Cryptography;
 using System.Text;
-using Aurigraph.Experiment;
 using Aurigraph.Units;
 
 namespace Aurigraph.Live.Network;
@@ -23,9 +22,6 @@ namespace Aurigraph.Live.Network;
 /// cover all bytes, so a field at the end needs no new version.</para></summary>
 internal static class Handshake
 {
-    /// <summary>The first version with this layout. Of an earlier one, only the number can be read.</summary>
-    public const ushort FirstVersion = 3;
-
     public const int MaxClusterBytes = 64;
     public const int HeaderSize = 6;
 
@@ -33,13 +29,16 @@ internal static class Handshake
     public const int MaxSize = 2048;
 
     private const uint Magic = 0x4E525541; // "AURN"
-    private const byte KnowsQueriesFlag = 1;
+
+    /// <summary>Without these flags in an answer, a node of release 0.6.0 neither compresses frames nor asks for the commit
+    /// index.</summary>
+    private const byte AnswerFlags = 1;
 
     /// <summary>Maximum characters of a text. Each has at most three bytes.</summary>
     private const int MaxText = 400;
 
     /// <summary>The newest protocol version of this release.</summary>
-    public static ushort Version => (ushort)ProtocolVersions.Newest;
+    public static ushort Version => PeerVersions.Newest;
 
     public static byte[] Write(in Greeting greeting)
     {
@@ -76,7 +75,7 @@ internal static class Handshake
         at.Text16(answer.Text.Length > MaxText ? answer.Text[..MaxText] : answer.Text);
         at.UInt16(answer.Oldest);
         at.Text8(answer.Release);
-        at.Byte(answer.KnowsQueries ? KnowsQueriesFlag : default);
+        at.Byte(AnswerFlags);
         if (answer.Application.Length > 0)
             at.Text8(answer.Application);
         return Finish(bytes, at.Position);
@@ -105,16 +104,10 @@ internal static class Handshake
     /// <summary>Returns the content of a message that <c>Write</c> made, as the other side receives it.</summary>
     public static byte[] ContentOf(byte[] message) => message[HeaderSize..];
 
-    /// <summary>Returns the version of a challenge.</summary>
-    public static ushort VersionOf(ReadOnlySpan<byte> rest) => new Reader(rest).UInt16();
-
     public static Greeting ReadGreeting(ReadOnlySpan<byte> rest)
     {
         var at = new Reader(rest);
-        ushort version = at.UInt16();
-        if (version < FirstVersion)
-            return new Greeting(version, default, default, default, default, default, default, default, "", default);
-        return new Greeting(version, (ConnectionKind)at.Byte(), at.Byte(), at.Node(), at.Node(), at.Int64(), at.Window(),
+        return new Greeting(at.UInt16(), (ConnectionKind)at.Byte(), at.Byte(), at.Node(), at.Node(), at.Int64(), at.Window(),
             at.Bytes(SocketNetworkOptions.DigestSize), at.Text8(), at.Bytes(ClusterSecret.Size))
         {
             Oldest = at.UInt16(),
@@ -131,19 +124,13 @@ internal static class Handshake
         {
             Oldest = at.UInt16(),
             Release = at.OptionalText(),
-            KnowsQueries = (at.Flags() & KnowsQueriesFlag) != 0,
-            Application = at.OptionalText(),
+            Application = at.TextAfterFlags(),
         };
     }
 
     /// <summary>Returns the end of a message that names the release of the other side; empty if it is this one, or not known.</summary>
     public static string ReleaseNote(string other) =>
         other.Length == 0 || other == ProgramRelease.Text ? "" : $"; the release is {ProgramRelease.Text} here, {other} there";
-
-    /// <summary>Describes a side below <see cref="FirstVersion"/>, as a clause with a remedy. Such a side tells no release.</summary>
-    public static string TooOld(ushort version) =>
-        $"speaks protocol version {version}, as releases up to 0.1.0 do, and cannot work with release {ProgramRelease.Text}: "
-        + "stop all nodes, then start all with the newer release";
 
     /// <summary>Receives a greeting or answer and returns it without its header.</summary>
     /// <exception cref="ConnectionException">The other side sent something else, or closed the connection.</exception>
@@ -259,7 +246,11 @@ internal static class Handshake
         // It goes into logs, so it keeps only printable characters.
         public string OptionalText() => _rest.IsEmpty ? "" : string.Concat(Text8().Where(c => c is >= ' ' and <= '~'));
 
-        public byte Flags() => _rest.IsEmpty ? default : Byte();
+        public string TextAfterFlags()
+        {
+            Take(Math.Min(1, _rest.Length));
+            return OptionalText();
+        }
 
         private ReadOnlySpan<byte> Take(int count)
         {

@@ -13,8 +13,8 @@ namespace Aurigraph.Live.Network;
 internal sealed class IncomingLane(
     NodeId peer, NodeId self, TrafficClass trafficClass, int maxFrame, LaneTally tally, IArrivals arrivals) : IFrameSink
 {
-    /// <summary>Receives notices; null if the version of the lane has none, so that they are invalid frames.</summary>
-    public Action<PeerNotice>? Noticed { get; init; }
+    /// <summary>Receives notices.</summary>
+    public required Action<PeerNotice> Noticed { get; init; }
 
     /// <inheritdoc/>
     public int LengthOf(ReadOnlySpan<byte> start)
@@ -33,7 +33,7 @@ internal sealed class IncomingLane(
     {
         if (IsNotice(frame.Span))
         {
-            Noticed!(NoticeFrames.Read(frame.Span[ClientConnection.FrameHeader..]));
+            Noticed(NoticeFrames.Read(frame.Span[ClientConnection.FrameHeader..]));
             tally.Received(frame.Length);
             ledger.Delivered(frame.Length, early);
             return;
@@ -89,7 +89,7 @@ internal sealed class IncomingLane(
 
     private static bool IsPacked(ReadOnlySpan<byte> frame) => frame[4] == PackedFrames.FrameType;
 
-    private bool IsNotice(ReadOnlySpan<byte> frame) => Noticed is not null && frame[4] == NoticeFrames.FrameType;
+    private static bool IsNotice(ReadOnlySpan<byte> frame) => frame[4] == NoticeFrames.FrameType;
 
     private static WireEnvelope Decode(ReadOnlyMemory<byte> frame, bool copyBodies)
     {

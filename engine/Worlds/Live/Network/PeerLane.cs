@@ -32,7 +32,6 @@ internal sealed class PeerLane
     private Task _running = Task.CompletedTask;
     private int _started;
     private volatile int _version;
-    private volatile bool _knowsQueries;
     private long _connections;
     private long _failures;
     private string? _lastReport;
@@ -41,9 +40,8 @@ internal sealed class PeerLane
     {
         (_network, _options, _peer, _class) = (network, options, peer, trafficClass);
         _queue = new SendQueue(options.PeerBuffer.Bytes);
-        // The release that brought queries also brought compressed frames.
         if (options.Packing is { } packing)
-            _packer = new LanePacker(options, packing, peer, trafficClass, _queue, () => IsConnected && _knowsQueries);
+            _packer = new LanePacker(options, packing, peer, trafficClass, _queue);
         _maxFrame = options.MaxFrameOf(trafficClass).Bytes;
         _backOff = new BackOff(options.BackOffMin, options.BackOffMax, Random.Shared.NextDouble);
         _redial = new Redial(network.SilencePace, options.Time);
@@ -57,9 +55,6 @@ internal sealed class PeerLane
 
     /// <summary>The protocol version of the lane; 0 while it is down.</summary>
     public int Version => _version;
-
-    /// <summary>Whether the peer knew queries for the commit index when the lane was last up; null if it never was.</summary>
-    public bool? KnowsQueries => Volatile.Read(ref _connections) == 0 ? null : _knowsQueries;
 
     /// <summary>Bytes sent and not yet credited.</summary>
     public long InFlight => Volatile.Read(ref _connection)?.InFlight ?? 0;
@@ -80,7 +75,7 @@ internal sealed class PeerLane
         return result;
     }
 
-    /// <summary>Sends a notice. The lane must be up, with a version that has notices.</summary>
+    /// <summary>Sends a notice. The lane must be up.</summary>
     public SendResult Send(PeerNotice notice) => _queue.Add(NoticeFrames.FrameType, NoticeCodec.Write(notice));
 
     /// <summary>Starts to connect. Further calls have no effect.</summary>
@@ -163,7 +158,6 @@ internal sealed class PeerLane
             () => _network.Drained(_peer, _class));
         using CancellationTokenRegistration closing = stop.Register(connection.Dispose);
         _network.Reached(_peer, except: this);
-        _knowsQueries = answer.KnowsQueries;
         Volatile.Write(ref _connections, _connections + 1);
         int version = _version = Math.Min(versions.Newest, answer.Version);
         Volatile.Write(ref _connection, connection);

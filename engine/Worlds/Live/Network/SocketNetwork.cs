@@ -1,6 +1,5 @@
 using System.Collections.Concurrent;
 using System.Net;
-using Aurigraph.Experiment;
 using Aurigraph.Live.Network.Recovery;
 using Aurigraph.Node.Agreement;
 using Aurigraph.Node.Ports;
@@ -127,10 +126,6 @@ public sealed class SocketNetwork : INetworkPort, IPeerLanes, IAsyncDisposable
         _lanes.TryGetValue(peer, out PeerLane[]? lanes) ? lanes[(int)trafficClass].Version : 0;
 
     /// <inheritdoc/>
-    public bool? KnowsQueries(NodeId peer) =>
-        _lanes.TryGetValue(peer, out PeerLane[]? lanes) ? lanes[(int)TrafficClass.Control].KnowsQueries : null;
-
-    /// <inheritdoc/>
     public SendResult Tell(NodeId peer, PeerNotice notice) => LanesTo(peer)[(int)TrafficClass.Control].Send(notice);
 
     /// <summary>Breaks the lane to a peer, as a network failure would. It connects again.</summary>
@@ -157,13 +152,13 @@ public sealed class SocketNetwork : INetworkPort, IPeerLanes, IAsyncDisposable
     internal void Drained(NodeId peer, TrafficClass trafficClass) => _arrivals.Drained(peer, trafficClass);
 
     /// <summary>Creates the receiving end of a peer's lane.</summary>
-    internal FramedConnection Incoming(ITransport transport, NodeId peer, TrafficClass trafficClass, long window, int version)
+    internal FramedConnection Incoming(ITransport transport, NodeId peer, TrafficClass trafficClass, long window)
     {
         var limits = new LaneLimits(_options.Chunk.Bytes, window, _options.PeerBuffer.Bytes, (int)_options.MaxFrameOf(trafficClass).Bytes);
         LaneTally tally = _lanes.GetOrAdd(peer, NewLanes)[(int)trafficClass].Tally;
         var sink = new IncomingLane(peer, _options.Self, trafficClass, limits.MaxFrame, tally, _arrivals)
         {
-            Noticed = version >= ProtocolVersions.WithNotices ? notice => _options.Agreement?.Heard(peer, notice) : null,
+            Noticed = notice => _options.Agreement?.Heard(peer, notice),
         };
         // Only credits go back, and they do not wait behind bodies.
         ITransport shaped = _options.Shaped(transport, peer, TrafficClass.Control);

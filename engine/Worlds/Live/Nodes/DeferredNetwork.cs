@@ -28,9 +28,6 @@ internal sealed class DeferredNetwork : INetworkPort, IPeerLanes
     public int VersionOf(NodeId peer, TrafficClass trafficClass) => _lanes!.VersionOf(peer, trafficClass);
 
     /// <inheritdoc/>
-    public bool? KnowsQueries(NodeId peer) => _lanes!.KnowsQueries(peer);
-
-    /// <inheritdoc/>
     public void Connect(NodeId peer) => _lanes!.Connect(peer);
 
     /// <inheritdoc/>

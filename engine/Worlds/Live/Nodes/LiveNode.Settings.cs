@@ -48,7 +48,7 @@ internal sealed partial class LiveNode
             Origin = settings.Origin with
             {
                 BatchBytes = ByteCount.Min(settings.Origin.BatchBytes, ProcessBudget.BatchBytes(experiment)),
-                GainsFromSignatureGroups = TransferVerifier.GainsFromGroups(experiment.Crypto.Scheme),
+                GainsFromSignatureGroups = experiment.Live.GroupsSignatures && TransferVerifier.GainsFromGroups(experiment.Crypto.Scheme),
             },
             StateBuffer = ByteCount.Min(settings.StateBuffer, _shared.Budget.StateBuffer),
             KeptOutcomes = _shared.Budget.KeptOutcomes,

@@ -28,13 +28,7 @@ internal sealed class NodeServices : IAsyncDisposable
         (_rules, _retention, _log) = (LedgerRules.Of(experiment), experiment.Storage.Retention, log);
         if (experiment.Live.Services.Postgres is { } postgres && postgres.ExporterIn(experiment.Deployment) == node)
             _export = new(postgres, log, experiment.Application) { Schedule = experiment.Schedule, Genesis = experiment.Genesis() };
-        if (experiment.Live.Services.Redis is not { } redis || node.Role != experiment.Workload.SubmitTo)
-            return;
-        // Without notices, the node would never hear which ledger it belongs to.
-        if (experiment.Live.ProtocolVersion < ProtocolVersions.WithNotices)
-            log.Warn(Service.Of(redis).Says(
-                $"is not used below protocol version {ProtocolVersions.WithNotices}; remove `live.protocolVersion`"));
-        else
+        if (experiment.Live.Services.Redis is { } redis && node.Role == experiment.Workload.SubmitTo)
             Statuses = new SharedStatuses(redis, experiment.Live.Cluster, node, log);
     }
 

@@ -12,16 +12,26 @@ public sealed class TransferVerifier(AccountKeys keys) : ITransactionVerifier
     /// <summary>Whether this processor checks signatures of a scheme faster in a group than one by one.</summary>
     public static bool GainsFromGroups(SignatureScheme scheme) => scheme == SignatureScheme.Ed25519 && Lanes.AreFast;
 
+    /// <summary>Whether it checks several signatures at once where the scheme allows that. No verdict depends on it.</summary>
+    public bool FormsGroups { get; init; } = true;
+
     /// <inheritdoc/>
-    public bool Verify(ReadOnlySpan<byte> transaction) => keys.Verify(Transfer.Read(transaction).From, transaction);
+    public bool Verify(ReadOnlyMemory<byte> transaction)
+    {
+        if (keys.Scheme.Scheme != SignatureScheme.Ed25519)
+            return keys.Verify(Transfer.Read(transaction.Span).From, transaction.Span);
+        bool isValid = false;
+        Ed25519Verifier.OfThread.Verify([Split(transaction)], new Span<bool>(ref isValid));
+        return isValid;
+    }
 
     /// <inheritdoc/>
     public void VerifyTogether(ReadOnlySpan<ReadOnlyMemory<byte>> transactions, Span<bool> areValid)
     {
-        if (keys.Scheme.Scheme != SignatureScheme.Ed25519)
+        if (keys.Scheme.Scheme != SignatureScheme.Ed25519 || !FormsGroups)
         {
             for (int i = 0; i < transactions.Length; i++)
-                areValid[i] = Verify(transactions[i].Span);
+                areValid[i] = Verify(transactions[i]);
             return;
         }
         SignedMessage[] rented = ArrayPool<SignedMessage>.Shared.Rent(transactions.Length);

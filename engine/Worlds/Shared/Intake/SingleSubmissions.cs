@@ -37,9 +37,6 @@ internal sealed class SingleSubmissions : IRunnable
 
     public StatusTable Statuses { get; }
 
-    /// <inheritdoc cref="Node.NodeEntry.AdmitsByGroupRule"/>
-    public Func<bool> AdmitsByGroupRule { get; init; } = () => true;
-
     /// <summary>Passes a transaction to the node once. If it is already known and was not rejected, only its ID is returned, also under
     /// overload. One that finds no room is neither verified nor remembered, so it displaces no status of an admitted one.</summary>
     /// <param name="transaction">All its bytes. They are not copied.</param>
@@ -54,7 +51,7 @@ internal sealed class SingleSubmissions : IRunnable
 
         if (_entrance.ReserveOne(transaction.Length) is { } reason)
             return new SubmissionOutcome(null, reason.ToString().ToLowerInvariant());
-        bool isValid = _verifier is null || IsSigned(transaction, _verifier);
+        bool isValid = _verifier is null || _verifier.Verify(transaction);
         var arrived = new TrackedTransaction(key, transaction, due, Statuses.Now);
         if (isValid && Statuses.TryAdd(arrived))
             Enqueue(arrived);
@@ -82,15 +79,6 @@ internal sealed class SingleSubmissions : IRunnable
     }
 
     void IThreadPoolWorkItem.Execute() => Run();
-
-    private bool IsSigned(byte[] transaction, ITransactionVerifier verifier)
-    {
-        if (!AdmitsByGroupRule())
-            return verifier.Verify(transaction);
-        bool isValid = false;
-        verifier.VerifyTogether([transaction], new Span<bool>(ref isValid));
-        return isValid;
-    }
 
     private TransactionGroup Gather(TrackedTransaction[] members)
     {

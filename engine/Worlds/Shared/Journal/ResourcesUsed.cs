@@ -28,8 +28,7 @@ public sealed record ResourcesUsed(NodeId Node, UsageSample Sample) : NodeEvent(
         DiskBusyNanoseconds = fields.Long(),
         Memory = fields.Longs(),
         Store = new StoreUse(fields.Long(), fields.Long(), fields.Long(), fields.Long(), fields.Long()),
-        // Nodes of release 0.2.0 do not record their writers.
-        Runtime = new RuntimeUse(fields.Long(), fields.Long(), fields.Long(), fields.IsAtEnd ? 0 : fields.Long()),
+        Runtime = new RuntimeUse(fields.Long(), fields.Long(), fields.Long(), fields.Long()),
     });
 
     /// <inheritdoc/>

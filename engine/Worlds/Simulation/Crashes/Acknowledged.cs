@@ -43,16 +43,12 @@ internal sealed record Acknowledged
             return $"its state ends at entry {found.Checkpoint}, but a checkpoint at {Checkpoint} was durable";
         if (found.ArchiveEnd < ArchiveEnd)
             return $"its archive ends at entry {found.ArchiveEnd}, but entry {ArchiveEnd} was durable";
-        if (Versions.Count > 0 && !Versions.Any(versions => AreEqual(versions, found.Versions[0])))
+        if (Versions.Count > 0 && !Versions.Contains(found.Versions[0]))
             return "its protocol versions are not those that it has stored";
         if (HasSettings && !found.HasSettings)
             return "it has lost the record of its settings";
         return Logs.Count == 0 ? null : LackOf(found.Logs[0]);
     }
-
-    private static bool AreEqual(StoredVersions one, StoredVersions other) =>
-        (one.Promised, one.State, one.Founding?.Version) == (other.Promised, other.State, other.Founding?.Version)
-        && (one.Founding?.Met ?? []).SequenceEqual(other.Founding?.Met ?? []);
 
     private string? LackOf(PlainLog found)
     {

@@ -33,7 +33,7 @@ internal sealed class DrawnFolder
             Schedule = !hasApplication ? ExecutionSchedule.Empty
                 : new(draws.Chance(0.5) ? [new(1, 2)] : [], draws.Chance(0.5) ? [new(draws.Between(1, 8), 0)] : []),
         });
-        int oldest = hasApplication ? PeerVersions.WithCalls : PeerVersions.Oldest;
+        int oldest = hasApplication ? PeerVersions.WithCalls : PeerVersions.Unagreed;
         Promised = draws.Chance(0.25) ? 0 : draws.Between(oldest, PeerVersions.Newest);
         HasLostVersions = Promised > 0 && draws.Chance(0.12);
         (Layout, Applied) = (draws.OneOf(Enum.GetValues<AccountLayout>()), draws.Chance(0.4) ? 0 : draws.Between(2, 5));

@@ -171,7 +171,7 @@ internal sealed class FolderExercise(StoreBench bench, SeededGenerator draws)
 
     private void NewerNetwork()
     {
-        int promised = draws.Between(PeerVersions.Oldest + 1, PeerVersions.Newest), spoken = promised - draws.Between(0, 1);
+        int promised = draws.Between(PeerVersions.Unagreed + 1, PeerVersions.Newest), spoken = promised - draws.Between(0, 1);
         bench.Step($"a promise of version {promised} in a node that speaks version {spoken}");
         RequireError(bench.Try(() => bench.Storage.OpenAgreement(promised).WriteVersions(new StoredVersions(promised, promised))), null);
         RequireError(bench.Try(() => bench.Storage.OpenAgreement(spoken)), spoken < promised ? FolderError.NewerFormat : null);

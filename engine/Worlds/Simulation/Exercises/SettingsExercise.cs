@@ -69,7 +69,7 @@ internal sealed class SettingsExercise(StoreBench bench, SeededGenerator draws)
     {
         yield return new("the same settings", Own, IsRefused: false);
         // Before calls, a batch shows by its size alone how large a transfer is.
-        bool precedesCalls = _folder is { Promised: > PeerVersions.Oldest and < PeerVersions.WithCalls, HasLostVersions: false };
+        bool precedesCalls = _folder is { Promised: > PeerVersions.Unagreed and < PeerVersions.WithCalls, HasLostVersions: false };
         bool hasBodies = HasLoggedBodies || _folder.HasArchive;
         yield return new("another size", Own with { TransactionSize = Own.TransactionSize + draws.OneOf(-1, 1, 40) },
             HasRecord || hasBodies || (precedesCalls && _folder.LoggedBatches > 0));

@@ -72,13 +72,11 @@ internal sealed class DrawnTransactions(ExperimentDefinition experiment, SeededG
     }
 
     /// <summary>Returns a group with the same times, and with content.</summary>
-    /// <param name="group">The group.</param>
-    /// <param name="mayDeploy">Whether the network takes contracts. If not, the endpoints would refuse them.</param>
-    public TransactionGroup Fill(TransactionGroup group, bool mayDeploy)
+    public TransactionGroup Fill(TransactionGroup group)
     {
         ArrayBufferWriter<byte> content = new((int)(group.Count * experiment.TransactionBytes));
         for (int i = 0; i < group.Count; i++)
-            content.Write(_mix is null ? NextTransfer(mayDeploy) : NextOf(_mix));
+            content.Write(_mix is null ? NextTransfer() : NextOf(_mix));
         return new TransactionGroup(group.Scheduled.ToArray(), content.WrittenMemory, group.Submitter)
         {
             Attempt = group.Attempt,
@@ -105,28 +103,19 @@ internal sealed class DrawnTransactions(ExperimentDefinition experiment, SeededG
         return new Transfer(payer, _accounts.Next(), 1 + draws.NextInt64(AmountMax), NextNonce(payer, 1));
     }
 
-    private byte[] NextTransfer(bool mayDeploy)
+    private byte[] NextTransfer()
     {
         Transfer regular = Regular();
         Irregularity? kind = _earlier.Count > 0 ? DrawIrregularity() : null;
-        if (kind == Irregularity.Deployment && mayDeploy && NewDeployment(regular.From, regular.Nonce) is { } deployment)
+        if (kind == Irregularity.Deployment && NewDeployment(regular.From, regular.Nonce) is { } deployment)
             return deployment;
         Transfer transfer = Changed(regular, kind);
         byte[] transaction = Encoded(transfer);
         if (kind == Irregularity.Forged && _mayForge)
-            Forge(transaction, regular.From);
+            MarkedSignatures.Forge(transaction);
         if (kind != Irregularity.Invalid)
             Remember(_earlier, transfer);
         return transaction;
-    }
-
-    /// <summary>Where nodes may have different releases, every second payer sends signatures that only the newer one accepts.</summary>
-    private void Forge(byte[] transaction, long payer)
-    {
-        if (experiment is { Crypto.Scheme: SignatureScheme.Ed25519, Live.ProtocolVersion: not null } && long.IsOddInteger(payer))
-            MarkedSignatures.Dispute(transaction);
-        else
-            MarkedSignatures.Forge(transaction);
     }
 
     /// <summary>Returns null if a plain transfer has no room for code.</summary>
@@ -176,7 +165,7 @@ internal sealed class DrawnTransactions(ExperimentDefinition experiment, SeededG
         ulong nonce = kind == Irregularity.NonceReused ? Transfer.Read(earlier).Nonce : NextNonce(mix.Drawn.Signer, step);
         byte[] transaction = rude?.Replace(mix.Drawn, nonce) ?? Encoded(mix, nonce);
         if (kind == Irregularity.Forged && _mayForge)
-            Forge(transaction, payer);
+            MarkedSignatures.Forge(transaction);
         Remember(_earlierOfMix, transaction);
         return transaction;
     }

@@ -9,7 +9,6 @@ using Aurigraph.Node.Operations;
 using Aurigraph.Node.Ports;
 using Aurigraph.Node.Records;
 using Aurigraph.Ordering.Batches;
-using Aurigraph.Simulation.Peers;
 using Aurigraph.Simulation.World;
 using Aurigraph.Units;
 using Aurigraph.Worlds;
@@ -28,15 +27,14 @@ internal sealed class LedgerAudit(SimulatedWorld world, Action<string?> note, Ap
 
     private readonly PlainLedger _plain = SetUp(world.Experiment, calls);
     private readonly PlainStore _store = new();
-    private readonly Dictionary<BatchDigest, (IReadOnlyList<TransactionGroup> Groups, int Version)> _closed = [];
+    private readonly Dictionary<BatchDigest, IReadOnlyList<TransactionGroup>> _closed = [];
     private readonly Dictionary<NodeId, (long Incarnation, long Sequence)> _lastBatches = [];
 
     // For each node: it has executed every batch after this entry itself, since its start or its last snapshot.
     private readonly Dictionary<NodeId, LogIndex> _executesAfter = [];
-    private readonly HashSet<NodeId> _takingPart = [];
 
-    /// <summary>The newest protocol version that a committed entry needs.</summary>
-    public int Version { get; private set; } = PeerVersions.Oldest;
+    /// <summary>Whether a batch is committed.</summary>
+    public bool HasBatches => _lastBatches.Count > 0;
 
     /// <summary>Whether the <see cref="LedgerSwitch"/> is committed.</summary>
     public bool HasSwitched { get; private set; }
@@ -55,8 +53,7 @@ internal sealed class LedgerAudit(SimulatedWorld world, Action<string?> note, Ap
         {
             case BatchClosed { Batch: var batch }:
                 // The node is about to point its groups at the body. The audit keeps the bytes that the clients sent.
-                _closed[batch.Digest] = ([.. batch.Groups.Select(group => group.Detached())],
-                    OlderReleases.VersionFor(batch.Digest, batch.Payload.Content.Span));
+                _closed[batch.Digest] = [.. batch.Groups.Select(group => group.Detached())];
                 break;
             case Committed committed:
                 foreach (LogEntry entry in committed.Entries.Where(entry => entry.Index.Value == Facts.Count))
@@ -69,9 +66,6 @@ internal sealed class LedgerAudit(SimulatedWorld world, Action<string?> note, Ap
                 note(calls.Difference(executed) ?? WrongResult(executed, facts) ?? WrongCounts(executed, facts)
                     ?? WrongContracts(executed.Node, executed.Index, executed.Contracts));
                 break;
-            case Applied:
-                _takingPart.Add(nodeEvent.Node);
-                break;
             case SnapshotRestored { State: var state }:
                 OnState(nodeEvent.Node, state);
                 break;
@@ -82,9 +76,6 @@ internal sealed class LedgerAudit(SimulatedWorld world, Action<string?> note, Ap
 
     /// <summary>The entry of a node's last start or snapshot. It has executed all later ones itself.</summary>
     public LogIndex ExecutesAfter(NodeId node) => _executesAfter.GetValueOrDefault(node);
-
-    /// <summary>Whether a node has ever applied an entry.</summary>
-    public bool TakesPart(NodeId node) => _takingPart.Contains(node);
 
     /// <summary>A node goes on from a checkpoint or a snapshot. Its balances are compared with its next entry.</summary>
     public void OnState(NodeId node, LedgerState state)
@@ -183,7 +174,6 @@ internal sealed class LedgerAudit(SimulatedWorld world, Action<string?> note, Ap
         {
             _store.Apply(operation);
             HasSwitched |= operation == LedgerSwitch.Operation;
-            RequireVersion(entry.Index, HasSwitched ? OlderReleases.WithLedgerSwitch : 0);
         }
         BatchReference? batch = (entry.Payload as BatchPayload)?.Reference;
         PlainResult[]? results = batch is not null && TakeIfNew(batch.Id) ? Execute(entry.Index, batch) : null;
@@ -200,17 +190,6 @@ internal sealed class LedgerAudit(SimulatedWorld world, Action<string?> note, Ap
         return plain;
     }
 
-    /// <summary>Every node that has applied an entry must be able to read all later ones. A new network does not wait for the
-    /// others.</summary>
-    private void RequireVersion(LogIndex index, int needed)
-    {
-        if (needed <= Version)
-            return;
-        Version = needed;
-        if (world.Full!.Listed.FirstOrDefault(node => TakesPart(node.Id) && node.NewestVersion < needed) is { } older)
-            note($"{Property}: entry {index} needs protocol version {needed}, so the release of {older.Id} cannot read it");
-    }
-
     private bool TakeIfNew(BatchId id)
     {
         if (_lastBatches.GetValueOrDefault(id.Origin).CompareTo((id.Incarnation, id.Sequence)) >= 0)
@@ -221,20 +200,18 @@ internal sealed class LedgerAudit(SimulatedWorld world, Action<string?> note, Ap
 
     private PlainResult[] Execute(LogIndex index, BatchReference batch)
     {
-        if (!_closed.TryGetValue(batch.Digest, out (IReadOnlyList<TransactionGroup> Groups, int Version) closed))
+        if (!_closed.TryGetValue(batch.Digest, out IReadOnlyList<TransactionGroup>? groups))
         {
             note($"{Property}: entry {index} orders a batch that no node has closed");
             return [];
         }
-        RequireVersion(index, closed.Version);
+        if (world.Full!.Agreement.Unasked is { } unasked)
+            note($"{Property}: entry {index} needs protocol version {PeerVersions.Oldest}, which {unasked.Id} has never promised");
         List<PlainResult> results = [];
-        foreach (ReadOnlyMemory<byte> transaction in closed.Groups.SelectMany(group => group.Transactions()))
+        foreach (ReadOnlyMemory<byte> transaction in groups.SelectMany(group => group.Transactions()))
         {
             if (Experiment.Crypto.Scheme != SignatureScheme.None && MarkedSignatures.IsForged(transaction.Span))
                 note($"{Property}: entry {index} has a transaction with a forged signature");
-            if (Experiment.Crypto.Scheme != SignatureScheme.None && MarkedSignatures.IsDisputed(transaction.Span))
-                RequireVersion(index, OlderReleases.WithDisputedSignatures);
-            RequireVersion(index, OlderReleases.VersionFor(transaction.Span));
             (long, long)? earlier = _plain.EarlierOf(transaction.Span);
             results.Add(new PlainResult(_plain.Execute(new CallPlace(index.Value, results.Count), transaction.Span), earlier));
         }

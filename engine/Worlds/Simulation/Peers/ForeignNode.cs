@@ -44,8 +44,6 @@ internal sealed class ForeignNode(SimulatedNode node, FullDetail world, VirtualA
 
     private IEnumerable<StoresOnFiles> Validators => world.Stores.Where(stores => stores.Settings.Node.Role == NodeRole.Validator);
 
-    private bool ComparesHistories => world.Experiment.Live.ProtocolVersion is null or >= ProtocolVersions.WithHistories;
-
     /// <summary>Runs the same network with other transactions, and returns the disks of the nodes that are to get a foreign folder. A node
     /// that has stored no batch by then is left out.</summary>
     public static Dictionary<NodeId, MemoryFolder> DisksFor(ExperimentDefinition experiment)
@@ -78,7 +76,7 @@ internal sealed class ForeignNode(SimulatedNode node, FullDetail world, VirtualA
         if (HasChangedRules || _hasTakenEntries || nodeEvent is not (Applied or SnapshotRestored))
             return;
         _hasTakenEntries = true;
-        if (ComparesHistories && AllValidatorsDiffer())
+        if (AllValidatorsDiffer())
             world.Note($"{Property}: {node.Id} takes entries of the network, although its ledger differs at entry {_last}");
     }
 
@@ -88,7 +86,7 @@ internal sealed class ForeignNode(SimulatedNode node, FullDetail world, VirtualA
         LedgerPoint head = _trail.Head;
         int witnesses = Validators.Count(validator => node.Lanes!.VersionOf(validator.Settings.Node, TrafficClass.Control) > 0
             && validator.Trail?.Find(head.Index) is { } theirs && theirs.Contradicts(head));
-        if (!ComparesHistories || witnesses <= Validators.Count() / 2)
+        if (witnesses <= Validators.Count() / 2)
             return false;
         if (++_looks == LooksMax)
             world.Note($"{Property}: {node.Id} does not stop, although most validators have another ledger at entry {head.Index}");
@@ -112,9 +110,9 @@ internal sealed class ForeignNode(SimulatedNode node, FullDetail world, VirtualA
             world.Note($"{Property}: {node.Id} says that its balances have differed since entry {named}, which is not where they began to");
     }
 
-    /// <summary>A node that compares histories must tell its operator that they are the reason why it stops.</summary>
+    /// <summary>A node must tell its operator that its history is the reason why it stops.</summary>
     private bool IsRightStop(Exception cause) => cause is InvariantException
-        ? node.Peers?.History?.Explains(cause) == true || !ComparesHistories
+        ? node.Peers?.History?.Explains(cause) == true
         : cause is StorageException && cause.Message.Contains("another history", StringComparison.Ordinal);
 
     private bool AllValidatorsDiffer() => _trail.Find(_last) is { } own && Validators.Where(stores => stores.Trail is not null)

@@ -21,14 +21,9 @@ internal sealed class ReadinessAudit(SimulatedWorld world, Action<string?> note)
     // Over all incarnations: the last entry from which a node has reported outcomes.
     private readonly Dictionary<NodeId, LogIndex> _reported = [];
 
-    // Nodes whose incarnation has run beside a validator of a release without queries. They had to go by the entries that they received.
-    private readonly HashSet<NodeId> _untold = [];
-
     /// <inheritdoc/>
     public void On(NodeEvent nodeEvent)
     {
-        if (nodeEvent is NodeDied)
-            _untold.Remove(nodeEvent.Node);
         if (nodeEvent is Executed { Results.IsEmpty: false } executed)
             _reported[executed.Node] = LogIndex.Max(_reported.GetValueOrDefault(executed.Node), executed.Index);
         // Catching up may take less time than lies between two looks.
@@ -44,30 +39,16 @@ internal sealed class ReadinessAudit(SimulatedWorld world, Action<string?> note)
         world.Kernel.PostAfter(Interval * world.Experiment.Live.Slowdown, this);
     }
 
-    /// <summary>A node that cannot ask the validators goes by what its parent sends, so each relay adds its own time to notice.</summary>
-    private long HopsOf(NodeId node)
-    {
-        if (!_untold.Contains(node))
-            return 1;
-        var parents = world.Experiment.Observers.Edges(world.Experiment.Deployment).ToDictionary(edge => edge.Child, edge => edge.Parent);
-        long hops = 1;
-        while (parents.TryGetValue(node, out node))
-            hops++;
-        return hops;
-    }
-
     private string? Violation(SimulatedNode node)
     {
         if (node.Peers is not { } peers || node.IsForeign)
             return null;
-        if (world.Nodes.Any(other => other.Id.Role == NodeRole.Validator && other.NewestVersion < OlderReleases.WithQueries))
-            _untold.Add(node.Id);
         Standing standing = peers.Readiness.Judge();
         if (standing.NotReady is null && node.Clock.Now - node.Lanes!.DeafSince is { } silence
-            && silence > peers.Readiness.SilenceMax * HopsOf(node.Id))
+            && silence > peers.Readiness.SilenceMax)
             return $"{Property}: {node.Id} is ready, although no validator has reached it for {silence}";
         (LogIndex applied, LogIndex reported) = (peers.Position.Current.Applied, _reported.GetValueOrDefault(node.Id));
-        return standing.Outdated is null && applied < reported && !_untold.Contains(node.Id)
+        return standing.Outdated is null && applied < reported
             ? $"{Property}: {node.Id} shows its balances after entry {applied} as current, but has reported outcomes of entry {reported}"
             : null;
     }

@@ -9,15 +9,14 @@ namespace Aurigraph.Simulation.Peers;
 
 /// <summary>The lanes of one incarnation of a node. As on real sockets, validators have lanes to and from all nodes, and other nodes open
 /// one to each other when they have something to send.</summary>
-/// <remarks>A node that is held at an older protocol version stands for the release whose newest version that is.
-/// Not modelled: the time of a handshake, and the time until a sender notices that its lane is down. A lane is up exactly while
+/// <remarks>Not modelled: the time of a handshake, and the time until a sender notices that its lane is down. A lane is up exactly while
 /// both nodes run and its path is not cut.</remarks>
 /// <param name="self">The node.</param>
 /// <param name="incarnation">Tells this start from others.</param>
 /// <param name="keeper">Knows the other nodes.</param>
 /// <param name="network">Carries the messages.</param>
 /// <param name="clock">The node's clock.</param>
-/// <param name="failed">Stops the node because of a message that it cannot read.</param>
+/// <param name="failed">Stops the node because of a notice that would arrive changed.</param>
 internal sealed class SimulatedLanes(
     NodeId self, long incarnation, LaneKeeper keeper, INetworkPort network, IClock clock, Action<Exception> failed)
     : IPeerLanes, INetworkPort, INetworkReceiver
@@ -25,14 +24,10 @@ internal sealed class SimulatedLanes(
     private readonly Dictionary<NodeId, (SimulatedLanes Peer, int Version)> _up = [];
     private readonly HashSet<NodeId> _wanted = [];
 
-    // For each peer that has been met: whether both sides knew queries then.
-    private readonly Dictionary<NodeId, bool> _knowsQueries = [];
-
     // For each peer, the start that has greeted last, and the number of its last notice.
     private readonly Dictionary<NodeId, (long Incarnation, long Notice)> _heard = [];
     private NodeEntry? _node;
     private long _notices;
-    private int _newest;
 
     /// <summary>Since when no message of a validator can reach the node, by its own clock; null while one can.</summary>
     public VirtualTime? DeafSince { get; private set; }
@@ -45,7 +40,6 @@ internal sealed class SimulatedLanes(
     public void Open(NodeEntry node)
     {
         _node = node;
-        _newest = Range.Newest;
         keeper.Add(self, this);
     }
 
@@ -67,8 +61,7 @@ internal sealed class SimulatedLanes(
         if (reached is null || Range.SharedWith(reached.Range) is not { } version)
             return;
         _up[peer] = (reached, version);
-        _knowsQueries[peer] = version >= OlderReleases.WithQueries;
-        reached.OnGreeted(self, incarnation, version);
+        reached.OnGreeted(self, incarnation);
         Agreement?.LaneUp(peer, version);
         _node!.Connected(peer);
     }
@@ -85,9 +78,6 @@ internal sealed class SimulatedLanes(
 
     /// <inheritdoc/>
     public int VersionOf(NodeId peer, TrafficClass trafficClass) => _up.GetValueOrDefault(peer).Version;
-
-    /// <inheritdoc/>
-    public bool? KnowsQueries(NodeId peer) => _knowsQueries.TryGetValue(peer, out bool knows) ? knows : null;
 
     /// <inheritdoc/>
     public void Connect(NodeId peer)
@@ -122,8 +112,7 @@ internal sealed class SimulatedLanes(
     {
         if (message is not NoticeMessage told)
         {
-            if (CanRead(from, OlderReleases.VersionFor(message), message.GetType().Name))
-                _node!.Receiver.Receive(from, LentBytes.Of(message, from, self, _node), trafficClass);
+            _node!.Receiver.Receive(from, LentBytes.Of(message, from, self, _node), trafficClass);
             return;
         }
         // A notice belongs to its connection, which neither repeats it nor outlives the next greeting.
@@ -131,20 +120,11 @@ internal sealed class SimulatedLanes(
         if (told.Incarnation != greeted || told.Number <= last)
             return;
         _heard[from] = (greeted, told.Number);
-        PeerNotice notice = NoticeCodec.Read(told.Bytes);
-        if (CanRead(from, OlderReleases.VersionFor(notice), nameof(PeerNotice)))
-            Agreement?.Heard(from, notice);
+        Agreement?.Heard(from, NoticeCodec.Read(told.Bytes));
     }
 
     /// <inheritdoc/>
     public void Drained(NodeId peer, TrafficClass trafficClass) => _node?.Receiver.Drained(peer, trafficClass);
-
-    private bool CanRead(NodeId from, int needed, string what)
-    {
-        if (needed > _newest)
-            failed(new InvariantException(self, $"a release with protocol version {_newest} cannot read the {what} of {from}"));
-        return needed <= _newest;
-    }
 
     private void TakeDown(NodeId peer)
     {
@@ -152,11 +132,11 @@ internal sealed class SimulatedLanes(
             Agreement?.LaneDown(peer);
     }
 
-    private void OnGreeted(NodeId peer, long start, int version)
+    private void OnGreeted(NodeId peer, long start)
     {
         if (_heard.GetValueOrDefault(peer).Incarnation != start)
             _heard[peer] = (start, 0);
-        Agreement?.Greeted(peer, start, version);
+        Agreement?.Greeted(peer, start);
     }
 
     private sealed class NoticeMessage(byte[] bytes, long incarnation, long number) : NetworkMessage

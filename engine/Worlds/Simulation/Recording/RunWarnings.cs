@@ -48,7 +48,6 @@ internal sealed class RunWarnings(SimulatedWorld world, IReadOnlyList<ContainerF
         warnings.AddRange(world.Load.UnusedNodes.Take(1).Select(node => new Warning("clients.not-returned",
             $"{node} is ready again but has no clients, because gRPC connections stay with the node to which they have moved. " +
             "Let clients reconnect from time to time, or set `live.maxStreamAge` for streams of batches.")));
-        UnfinishedUpgrade(warnings);
         warnings.AddRange(IgnoredSettings.OfSimulation(world.Experiment));
         Stalls(warnings);
         warnings.AddRange(HistoryJudge.Warnings(operations));
@@ -58,18 +57,6 @@ internal sealed class RunWarnings(SimulatedWorld world, IReadOnlyList<ContainerF
     }
 
     private string SizeKeyOf(FullDisk full) => DiskFootprint.Disks(world.Experiment.Deployment).First(d => d.Owner == full.Owner).SizeKey;
-
-    private void UnfinishedUpgrade(List<Warning> warnings)
-    {
-        if (world.Full is null || world.Experiment.Live.ProtocolVersion is not { } older || older == ProtocolVersions.Newest)
-            return;
-        NodeId[] left = [.. world.Nodes.Where(n => !n.IsUpgraded).Select(n => n.Id)];
-        if (left.Length == 0 || left.Length == world.Nodes.Count)
-            return;
-        string nodes = left.Length == 1 ? $"{left[0]} was" : $"{left[0]} and {Counted.Of(left.Length - 1, "other node")} were";
-        warnings.Add(new Warning("faults.upgrade-unfinished", $"{nodes} not upgraded from protocol version {older}. " +
-            $"The network moves on to version {ProtocolVersions.Newest} only when all of its nodes speak it."));
-    }
 
     private void Omission(List<Warning> warnings)
     {

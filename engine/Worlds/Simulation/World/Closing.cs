@@ -8,14 +8,13 @@ using Aurigraph.Node.Transactions;
 using Aurigraph.Simulation.Clients;
 using Aurigraph.Simulation.Ledgers;
 using Aurigraph.Simulation.Load;
-using Aurigraph.Simulation.Peers;
 using Aurigraph.Simulation.Time;
 using Aurigraph.Units;
 
 namespace Aurigraph.Simulation.World;
 
 /// <summary>Ends a run with <c>simulation.closing</c>. A network that has nothing to do looks healthy whatever is wrong with it. So after
-/// the last fault, an operator upgrades, starts, repairs and removes nodes, clients send transactions of every kind that is due, and what
+/// the last fault, an operator starts, repairs and removes nodes, clients send transactions of every kind that is due, and what
 /// the nodes hold is audited. The run settles after each of these steps.</summary>
 /// <param name="world">The world.</param>
 internal sealed class Closing(SimulatedWorld world) : IKernelEvent
@@ -40,13 +39,13 @@ internal sealed class Closing(SimulatedWorld world) : IKernelEvent
     public IEnumerable<string> Backlog => LacksLeader ? Unanswered.Prepend("a quorum of validators runs, but elects nobody") : Unanswered;
 
     /// <summary>Whether the world cannot settle until the operator takes the next step.</summary>
-    public bool AwaitsOperator => AwaitsFounders || AwaitsQuorum || AwaitsVersion || AwaitsRemoval || world.Nodes.Any(IsTooOld);
+    public bool AwaitsOperator => AwaitsFounders || AwaitsQuorum || AwaitsVersion || AwaitsRemoval;
 
     /// <summary>Why a run that has ended in peace has shown nothing, as a clause; null if it has.</summary>
     public string? Shortfall => world.Recorder.Commits.Batches == 0 ? "the network has not executed a single transaction"
         : !_hasAudited ? "the network has not come to rest, so the run could not close"
         : Sent == 0 ? "no node has taken a last transaction"
-        : world.Full is { Agreement.IsLoadDue: false } ? "a node stays down, so the network cannot agree on a version with calls"
+        : world.Full is { Agreement.IsLoadDue: false } ? "a node stays down, so the network cannot agree on a protocol version"
         : null;
 
     private IEnumerable<string> Unanswered =>
@@ -65,8 +64,8 @@ internal sealed class Closing(SimulatedWorld world) : IKernelEvent
     /// <summary>Whether so many validators are down that nothing can be committed until the operator starts them.</summary>
     private bool AwaitsQuorum => !HasQuorum && world.Recorder.Members.Counted.Select(world.Find).Any(CanBeStarted);
 
-    /// <summary>Whether the calls of the load are refused, and a stopped node may be what keeps the network at its old version. Clients
-    /// that send a refused call again, with the transfers behind it, never let such a network come to rest.</summary>
+    /// <summary>Whether transactions are refused, and a stopped node may be what keeps the network at its old version. Clients
+    /// that send them again never let such a network come to rest.</summary>
     private bool AwaitsVersion =>
         world.Full is { Agreement.IsLoadDue: false } && (world.Nodes.Any(CanBeStarted) || NextToWipe is not null);
 
@@ -89,7 +88,7 @@ internal sealed class Closing(SimulatedWorld world) : IKernelEvent
     /// <summary>Takes the next step in a world that has settled. Returns false if none is left.</summary>
     public bool TakeStep()
     {
-        if (UpgradeOldNodes() || StartStoppedNodes() || RemoveLeavers())
+        if (StartStoppedNodes() || RemoveLeavers())
             return true;
         if (!HasSent)
             Send();
@@ -120,23 +119,6 @@ internal sealed class Closing(SimulatedWorld world) : IKernelEvent
     }
 
     private bool CanBeStarted(SimulatedNode node) => !node.IsUp && world.Faults.MayRun(node) && !_started.Contains(node.Id);
-
-    /// <summary>Whether a node's release keeps the calls of the load out, or a new network has moved on without waiting for it.</summary>
-    private bool IsTooOld(SimulatedNode node) => node.IsUp && world.Full is { } full
-        && (node.NewestVersion < full.Agreement.OfLoad
-            || (!full.Ledger.TakesPart(node.Id) && world.Nodes.Any(other => other.Peers?.Agreement?.Range.Oldest > node.NewestVersion)));
-
-    private bool UpgradeOldNodes()
-    {
-        SimulatedNode[] refused = [.. world.Nodes.Where(IsTooOld)];
-        foreach (SimulatedNode node in refused)
-        {
-            world.Faults.Crash(node, DiskAfterCrash.Kept);
-            node.IsUpgraded = true;
-        }
-        world.Faults.Start(refused);
-        return refused.Length > 0;
-    }
 
     private bool StartStoppedNodes()
     {
@@ -187,11 +169,10 @@ internal sealed class Closing(SimulatedWorld world) : IKernelEvent
             yield return new LastTransaction(node, "transaction");
             yield break;
         }
-        int version = full.Agreement.Due;
+        if (!full.Agreement.IsLoadDue)
+            yield break;
         foreach ((int turn, (string kind, byte[] bytes)) in full.Transactions.OneOfEachKind().Index())
         {
-            if (OlderReleases.VersionFor(bytes) > version)
-                continue;
             if (node.Door!.FaultOf(bytes) is { } fault)
                 full.Note($"{RecipeClient.Property}: {node.Id} refuses a valid {kind}, because {fault}");
             if (Spoiled(bytes).Any(spoiled => node.Door.FaultOf(spoiled) is null))

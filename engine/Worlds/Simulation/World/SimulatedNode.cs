@@ -144,7 +144,7 @@ internal sealed class SimulatedNode : IOperationTarget
     public bool IsUpgraded { get; set; }
 
     /// <summary>The newest protocol version that its next start speaks.</summary>
-    public int NewestVersion => IsUpgraded ? PeerVersions.Newest : _experiment.Live.ProtocolVersion ?? PeerVersions.Newest;
+    public int NewestVersion => IsUpgraded ? PeerVersions.Newest : _experiment.Live.NewestVersion;
 
     /// <summary>Whether it has ever started.</summary>
     public bool HasRun => _starts > 0;

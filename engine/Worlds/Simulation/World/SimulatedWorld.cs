@@ -236,9 +236,10 @@ internal sealed class SimulatedWorld : IDisposable
     {
         foreach (SimulatedContainer container in Containers)
             container.Start();
-        // In a network that is being founded, a crash at the very beginning means that a node has never run.
+        // In a network that is being founded or upgraded, a crash at the very beginning means that a node has never run.
+        bool startsAll = Experiment.Simulation is { Founding: false, StoredProtocol: null };
         IEnumerable<CrashFault> early = Experiment.Faults.OfType<CrashFault>()
-            .Where(crash => Experiment.Simulation.Founding && crash is { At.Nanoseconds: 0, RestartAfter: null });
+            .Where(crash => !startsAll && crash is { At.Nanoseconds: 0, RestartAfter: null });
         NodeId[] late = [.. Experiment.Joining, .. early.SelectMany(crash => Experiment.Deployment.NodesOf(crash.Target))];
         foreach (SimulatedNode node in Nodes.Where(n => !n.Container.LacksMemory && !late.Contains(n.Id)))
             node.Start();

@@ -15,7 +15,7 @@ public sealed class AgreementFiles : IAgreementStore
     internal AgreementFiles(StorePath folder, NodeStorageSettings settings, int newest)
     {
         (_folder, _settings) = (folder, settings);
-        Versions = VersionsFile.Read(folder) ?? new StoredVersions(PeerVersions.Oldest, PeerVersions.Oldest);
+        Versions = VersionsFile.Read(folder) ?? StoredVersions.None;
         if (Versions.Promised > newest)
             throw new DataFolderException(FolderError.NewerFormat, folder,
                 $"the network has moved on to protocol version {Versions.Promised}, but this node would speak at most version {newest}",

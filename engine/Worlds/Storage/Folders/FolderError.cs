@@ -15,9 +15,6 @@ public enum FolderError
     /// <summary>A newer version of the program wrote it.</summary>
     NewerFormat,
 
-    /// <summary>It was last used at a time that the machine's clock has not reached. Only earlier releases refuse such a folder.</summary>
-    ClockSetBack,
-
     /// <summary>Another process uses it.</summary>
     InUse,
 

@@ -27,7 +27,7 @@ internal sealed class SettingsEvidence(StorePath path, LedgerSettings wanted, St
 
     /// <summary>Whether the network is known to take no calls yet. A folder that has agreed on nothing may have been repaired, and may
     /// have kept an archive with calls.</summary>
-    private bool PrecedesCalls => Promised is > PeerVersions.Oldest and < PeerVersions.WithCalls;
+    private bool PrecedesCalls => Promised is > PeerVersions.Unagreed and < PeerVersions.WithCalls;
 
     /// <summary>Checks all settings, for a folder that has recorded none.</summary>
     /// <param name="executes">Whether the node executes the entries that it applies.</param>

@@ -7,8 +7,8 @@ using Aurigraph.Units;
 
 namespace Aurigraph.Storage.Folders;
 
-/// <summary>The file in which a data folder keeps its <see cref="StoredVersions"/>. A third line has the
-/// <see cref="FoundingRecord"/>. Releases up to 0.4.0 overlook that line, and a node without it only waits for more nodes.</summary>
+/// <summary>The file in which a data folder keeps its <see cref="StoredVersions"/>. A third line says that its node is
+/// founding a network. Such a line does not count if it has an older version or names other nodes: that network has already run.</summary>
 internal static partial class VersionsFile
 {
     private const string FileName = "protocol";
@@ -22,7 +22,7 @@ internal static partial class VersionsFile
             return null;
         Match lines = Lines().Match(file.ReadText(DataFolder.NoteBytesMax));
         return lines.Success
-            ? new StoredVersions(Number(lines.Groups["promised"]), Number(lines.Groups["state"])) { Founding = FoundingIn(lines) }
+            ? new StoredVersions(Number(lines.Groups["promised"]), Number(lines.Groups["state"])) { IsFounding = IsFounding(lines) }
             : throw new DataFolderException(
                 FolderError.Unrecognised, file, "the protocol versions of the node cannot be read",
                 "Copy this file from the data folder of another node of the network");
@@ -33,23 +33,17 @@ internal static partial class VersionsFile
     public static void Write(StorePath folder, StoredVersions versions)
     {
         string text = FormattableString.Invariant($"promised: {versions.Promised}\nstate: {versions.State}\n");
-        if (versions.Founding is var (version, met))
-            text += FormattableString.Invariant($"founded: {version}{string.Concat(met.Select(node => $" {node}"))}\n");
+        if (versions.IsFounding)
+            text += FormattableString.Invariant($"founded: {PeerVersions.Oldest}\n");
         Durable.Replace(folder.Child(FileName), Encoding.UTF8.GetBytes(text));
     }
 
-    private static FoundingRecord? FoundingIn(Match lines)
-    {
-        if (lines.Groups["founded"] is not { Success: true } version)
-            return null;
-        NodeId[] met = [.. lines.Groups["met"].Captures.Select(name => NodeId.TryParse(name.Value, out NodeId node) ? node : NodeId.None)];
-        return Array.Exists(met, node => node.IsNone) ? null : new FoundingRecord(Number(version), met);
-    }
+    private static bool IsFounding(Match lines) => lines.Groups["founded"] is { Success: true } at && Number(at) >= PeerVersions.Oldest;
 
     private static int Number(Group digits) => int.Parse(digits.ValueSpan, CultureInfo.InvariantCulture);
 
     [GeneratedRegex(
-        @"\Apromised: (?<promised>[0-9]{1,4})\nstate: (?<state>[0-9]{1,4})\n(?:founded: (?<founded>[0-9]{1,4})(?: (?<met>\S+))*\n)?",
+        @"\Apromised: (?<promised>[0-9]{1,4})\nstate: (?<state>[0-9]{1,4})\n(?:founded: (?<founded>[0-9]{1,4})\n)?",
         RegexOptions.CultureInvariant, Timeout.Infinite)]
     private static partial Regex Lines();
 }

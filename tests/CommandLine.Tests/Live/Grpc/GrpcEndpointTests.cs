@@ -228,9 +228,9 @@ public sealed class GrpcEndpointTests : IAsyncLifetime, IDisposable
     }
 
     [Fact]
-    public async Task Code_is_refused_on_both_ports_until_the_network_uses_version_4()
+    public async Task Code_is_refused_on_both_ports_until_the_network_uses_a_version_of_this_release()
     {
-        _view.Reading = () => FakeNodeView.Blank with { Protocol = new(3, 4, 3, []) };
+        _view.Reading = () => FakeNodeView.Blank with { Protocol = new(8, 8, 7, []) };
         await StartAsync();
 
         RpcException refused = await FailsAsync(StatusCode.Unavailable,

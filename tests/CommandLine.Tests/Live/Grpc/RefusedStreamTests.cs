@@ -40,8 +40,7 @@ public sealed class RefusedStreamTests : IAsyncLifetime, IDisposable, IAdmission
         NotStarted,
         NoLeader,
         OtherHistory,
-        VersionBeforeCalls,
-        VersionBeforeKeys,
+        OlderVersion,
     }
 
     public static TheoryData<Trouble, string, bool, bool> Refusals()
@@ -49,8 +48,7 @@ public sealed class RefusedStreamTests : IAsyncLifetime, IDisposable, IAdmission
         (Trouble, string)[] reasons =
         [
             (Trouble.Sizes, "overloaded"), (Trouble.Memory, "memory"), (Trouble.NotStarted, "unreachable"),
-            (Trouble.NoLeader, "unreachable"), (Trouble.OtherHistory, "unreachable"),
-            (Trouble.VersionBeforeCalls, "version"), (Trouble.VersionBeforeKeys, "version"),
+            (Trouble.NoLeader, "unreachable"), (Trouble.OtherHistory, "unreachable"), (Trouble.OlderVersion, "version"),
         ];
         TheoryData<Trouble, string, bool, bool> cases = [];
         foreach ((Trouble trouble, string reason) in reasons)
@@ -90,17 +88,6 @@ public sealed class RefusedStreamTests : IAsyncLifetime, IDisposable, IAdmission
         Assert.Equal([1UL, 2UL, 3UL], _taken.ToArray());
     }
 
-    [Theory]
-    [InlineData(true)]
-    [InlineData(false)]
-    public async Task A_call_without_keys_does_not_wait_for_the_version_with_records(bool inBatches)
-    {
-        await OpenAsync(inBatches, ordersNonces: true);
-        _trouble = Trouble.VersionBeforeKeys;
-
-        Assert.Equal(("taken", "version"), (await SendAsync(1), await SendAsync(2, "key")));
-    }
-
     RejectionReason? IAdmissionRoom.TryTake(int count, long bytes) => _trouble switch
     {
         Trouble.Sizes => RejectionReason.Overloaded,
@@ -123,7 +110,7 @@ public sealed class RefusedStreamTests : IAsyncLifetime, IDisposable, IAdmission
         var view = new FakeNodeView(Self)
         {
             Entrance = entrance,
-            Reading = () => FakeNodeView.Blank with { Protocol = new(3, 7, Version(), []) },
+            Reading = () => FakeNodeView.Blank with { Protocol = new(8, 8, _trouble == Trouble.OlderVersion ? 7 : 8, []) },
             Submission = (bytes, _) =>
             {
                 SubmissionOutcome outcome = alone.Submit(bytes.ToArray(), default);
@@ -147,13 +134,6 @@ public sealed class RefusedStreamTests : IAsyncLifetime, IDisposable, IAdmission
         else
             _singles = _client.Calls.SubmitStream(deadline: GrpcClient.Deadline);
     }
-
-    private int Version() => _trouble switch
-    {
-        Trouble.VersionBeforeCalls => PeerVersions.WithCalls - 1,
-        Trouble.VersionBeforeKeys => PeerVersions.WithCalls,
-        _ => PeerVersions.WithRecords,
-    };
 
     private void Take(TransactionGroup group)
     {

@@ -41,5 +41,5 @@ public sealed class OverloadedDoorTests : INodeProbe, ITransactionVerifier
 
     void INodeProbe.On(NodeEvent nodeEvent) => _rejected += ((Rejected)nodeEvent).Transactions;
 
-    bool ITransactionVerifier.Verify(ReadOnlySpan<byte> transaction) => ++_verified > 0;
+    bool ITransactionVerifier.Verify(ReadOnlyMemory<byte> transaction) => ++_verified > 0;
 }

@@ -9,7 +9,7 @@ namespace Aurigraph.Live.Load.Channels;
 internal sealed class DriverChannel(ClientConnection connection) : ISubmissionChannel
 {
     /// <inheritdoc/>
-    public bool TakesOffers => connection.Version >= ClientFrames.VersionWithOffers;
+    public bool TakesOffers => true;
 
     /// <summary>The node itself rejects what it has no room for.</summary>
     public int Room => int.MaxValue;
@@ -18,8 +18,7 @@ internal sealed class DriverChannel(ClientConnection connection) : ISubmissionCh
         (events, cancellation) => ClientConnection.ConnectAsync(address, node, options, new Answers(events), cancellation);
 
     /// <inheritdoc/>
-    public bool TryOffer(int count) =>
-        TakesOffers && connection.Send(ClientFrames.Offer, ClientFrames.WriteCount(count)) == SendResult.Accepted;
+    public bool TryOffer(int count) => connection.Send(ClientFrames.Offer, ClientFrames.WriteCount(count)) == SendResult.Accepted;
 
     /// <inheritdoc/>
     public bool TrySubmit(Submission submission, byte[] frame) => connection.Send(ClientFrames.Submit, frame) == SendResult.Accepted;

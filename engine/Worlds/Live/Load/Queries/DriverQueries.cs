@@ -25,11 +25,6 @@ internal sealed class DriverQueries(NodeId node, EndPoint address, ClientOptions
     {
         ClientConnection first = await ClientConnection.ConnectAsync(address, node, options, this, cancellation).ConfigureAwait(false);
         _reconnecting = StayConnectedAsync(first, _stop.Token);
-        if (first.Version < QueryFrames.Version)
-        {
-            throw new ConnectionException(RefusalKind.Version, $"{node} speaks protocol version {first.Version}, and queries of the load "
-                + $"driver need version {QueryFrames.Version}; upgrade the node, or set `workload.client.protocol: http`");
-        }
     }
 
     /// <inheritdoc/>

@@ -15,9 +15,6 @@ internal static class QueryFrames
     /// number.</summary>
     public const byte Balances = 17;
 
-    /// <summary>The first protocol version that has these frames.</summary>
-    public const int Version = PeerVersions.WithCalls;
-
     /// <summary>Writes a request.</summary>
     public static byte[] WriteQuery(long number, long[] accounts) => MemoryMarshal.AsBytes<long>([number, .. accounts]).ToArray();
 

@@ -17,9 +17,8 @@ internal sealed record PackingOptions(MessageBatching Batching, ByteCount? Compr
 /// <param name="peer">The receiver.</param>
 /// <param name="trafficClass">The lane.</param>
 /// <param name="queue">Its queue, whose bound includes the messages that wait here.</param>
-/// <param name="peerUnpacks">Whether the peer is known to read compressed frames.</param>
 internal sealed class LanePacker(
-    SocketNetworkOptions network, PackingOptions options, NodeId peer, TrafficClass trafficClass, SendQueue queue, Func<bool> peerUnpacks)
+    SocketNetworkOptions network, PackingOptions options, NodeId peer, TrafficClass trafficClass, SendQueue queue)
 {
     private readonly Lock _gate = new();
     private readonly List<NetworkMessage> _bundle = [];
@@ -65,7 +64,7 @@ internal sealed class LanePacker(
     {
         if (_bundle.Count == 0)
             return;
-        bool compresses = _bytes >= options.CompressesFrom?.Bytes && peerUnpacks();
+        bool compresses = _bytes >= options.CompressesFrom?.Bytes;
         if (compresses && PackedFrames.Pack(network.Self, peer, _bundle, (int)_bytes) is { } payload)
             queue.AddAdmitted(PackedFrames.FrameType, payload);
         else

@@ -1,8 +1,8 @@
 using Aurigraph.Units;
 
-namespace Aurigraph.Scenarios.Tests.Keys;
+namespace Aurigraph.Scenarios.Tests;
 
-public sealed class RenamedKeysTests
+public sealed class StoredScenarioTests
 {
     private const string Small = """
         schema: aurigraph.sim/1
@@ -18,18 +18,26 @@ public sealed class RenamedKeysTests
         ScenarioReading read = ScenarioReader.ReadText(Small + "consensus: { diskPatience: 3s }", "a.yaml");
         Assert.Equal(Duration.FromSeconds(3), read.Experiment!.Consensus.DiskStallTimeout);
         ScenarioWarning warning = Assert.Single(read.Warnings, w => w.Code == "scenario.renamed-key");
-        Assert.Equal("`consensus.diskPatience` is now called `diskStallTimeout`. The old name still works.", warning.Text);
+        Assert.Equal("`consensus.diskPatience` is now called `diskStallTimeout`.", warning.Text);
         Assert.Contains("diskStallTimeout: 3s", read.ResolvedYaml, StringComparison.Ordinal);
     }
 
-    [Theory]
-    [InlineData("diskPatience", "diskStallTimeout")]
-    [InlineData("diskStallTimeout", "diskPatience")]
-    public void An_override_replaces_the_key_under_either_name(string inFile, string inOverride)
+    [Fact]
+    public void An_override_replaces_a_key_that_the_file_has_under_its_former_name()
     {
-        ScenarioReading read = ScenarioReader.ReadText(
-            Small + $"consensus: {{ {inFile}: 3s }}", "a.yaml", [$"consensus.{inOverride}=4s"]);
+        ScenarioReading read =
+            ScenarioReader.ReadText(Small + "consensus: { diskPatience: 3s }", "a.yaml", ["consensus.diskStallTimeout=4s"]);
         Assert.Equal(Duration.FromSeconds(4), read.Experiment!.Consensus.DiskStallTimeout);
+    }
+
+    [Theory]
+    [InlineData(3)]
+    [InlineData(7)]
+    public void A_protocol_version_that_is_no_longer_spoken_is_read_as_the_oldest_with_a_warning(int version)
+    {
+        ScenarioReading read = ScenarioReader.ReadText(Small + $"live: {{ protocolVersion: {version} }}", "a.yaml");
+        Assert.Equal(PeerVersions.Oldest, read.Experiment!.Live.NewestVersion);
+        Assert.Single(read.Warnings, w => w.Code == "scenario.old-protocol");
     }
 
     [Fact]
