@@ -35,9 +35,6 @@ internal sealed class NodeLink(NodeSettings settings, INetworkPort network) : IN
     /// <summary>What the ledger tells the actor that collects batches.</summary>
     public Ledger.LedgerProgress Progress { get; } = new();
 
-    /// <summary>The versions that all nodes have agreed on; null if the node has no data folder.</summary>
-    public Agreement.NetworkAgreement? Agreement { get; set; }
-
     /// <summary>Admits transactions; nobody if the node does not admit any.</summary>
     public IActorRef Admission { get; set; } = ActorRefs.Nobody;
 

@@ -45,7 +45,7 @@ public sealed class PeerProtocols : INetworkReceiver, INodeProbe
             var application = new ScheduledApplication(own, settings.Schedule);
             Calls = new CallWatch(application, settings.ApplyParallelism, settings.Slowdown, peers.Log, peers.CallMarks);
         }
-        Readiness = new ReadinessWatch(settings, ports, peers.Lanes, Position, History, Voters) { Calls = Calls };
+        Readiness = new ReadinessWatch(settings, ports, peers.Lanes, Position, History, Voters) { Calls = Calls, Agreement = Agreement };
     }
 
     /// <summary>Knows where the node stands in consensus and in the log.</summary>

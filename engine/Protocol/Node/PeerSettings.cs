@@ -11,9 +11,6 @@ public sealed record PeerSettings
     /// <summary>The slim nodes that keep an archive with bodies.</summary>
     public IReadOnlyList<NodeId> Archives { get; init; } = [];
 
-    /// <summary>The role of the nodes that admit transactions.</summary>
-    public NodeRole Admitting { get; init; } = NodeRole.Business;
-
     /// <summary>The newest protocol version that this node speaks.</summary>
     public int NewestVersion { get; init; } = PeerVersions.Newest;
 }

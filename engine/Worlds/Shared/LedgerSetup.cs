@@ -100,7 +100,6 @@ public static class LedgerSetup
         Nodes = [.. experiment.Deployment.AllNodes],
         Archives =
             [.. experiment.Deployment.Nodes(NodeRole.Slim).Where(n => experiment.Deployment.ContainerOf(n).Follow == StreamContent.Full)],
-        Admitting = experiment.Workload.SubmitTo,
-        NewestVersion = experiment.Live.ProtocolVersion ?? PeerVersions.Newest,
+        NewestVersion = experiment.Live.NewestVersion,
     };
 }

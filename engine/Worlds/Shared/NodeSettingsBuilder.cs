@@ -143,8 +143,6 @@ public sealed class NodeSettingsBuilder
         Window = _window,
         CreditDelay = LoadWindows.CreditDelay(_origins.Count) * _experiment.Live.Slowdown,
         VerifyParallelism = Math.Min(_experiment.Deployment.CoresAtOnce(container), container.Threads),
-        // Only in full detail do nodes agree on versions, and so find out by themselves when they may form groups.
-        GainsFromSignatureGroups =
-            _experiment.Simulation.Detail == SimulationDetail.Full ? _experiment.GainsFromGroups() : _experiment.ChecksInGroups(),
+        GainsFromSignatureGroups = _experiment.ChecksInGroups(),
     };
 }

@@ -52,7 +52,7 @@ internal static class ExperimentBuilder
             StartsCold = root.Get(ScenarioKeys.Runtime).GetOr(NodeKeys.StartsCold, false),
             ApplyParallelism = root.Get(ScenarioKeys.Node).Get(NodeKeys.ApplyParallelism),
             Costs = CostTableBuilder.Build(root.Get(ScenarioKeys.Costs), root.Get(ScenarioKeys.Machine), crypto.Get(NodeKeys.Scheme),
-                storage.AccountSize, live.ProtocolVersion),
+                storage.AccountSize),
             ModelsProcessMemory = RuntimeMemory.IsModelled(root),
             Machine = Machine(root.Get(ScenarioKeys.Machine)),
             Workload = workload,

@@ -30,6 +30,7 @@ internal static class LiveBuilder
             Secret = live.GetOr(LiveKeys.Secret, null),
             Token = live.GetOr(LiveKeys.Token, null),
             ProtocolVersion = live.TryGet(LiveKeys.ProtocolVersion, out int version) ? version : null,
+            GroupsSignatures = live.GetOr(LiveKeys.GroupSignatures, true),
             StreamAgeMax = live.TryGet(LiveKeys.MaxStreamAge, out Duration age) ? age : null,
             Services = Services(live),
         };

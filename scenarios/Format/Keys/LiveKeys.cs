@@ -42,9 +42,13 @@ internal static class LiveKeys
         "File with the token that HTTP clients need to submit transactions.") { DefaultNote = "none: everybody who can connect" };
 
     public static readonly Key<int> ProtocolVersion = new("protocolVersion",
-        Quantities.Integer.Between(ProtocolVersions.Oldest, ProtocolVersions.Newest),
+        Quantities.Integer.Between(PeerVersions.Unagreed, PeerVersions.Newest),
         "Newest protocol version that a node speaks. While one node is held at a version, its network uses nothing newer, so that an " +
-        "upgrade can be taken back.") { DefaultNote = "none: the newest of the release" };
+        $"upgrade can be taken back. Real nodes refuse a version below {PeerVersions.Oldest}.")
+        { DefaultNote = "none: the newest of the release" };
+    public static readonly Key<bool> GroupSignatures = new("groupSignatures", new SwitchShape(),
+        "Whether nodes check Ed25519 signatures in groups where that is faster. `false` serves measurements of single checks. It " +
+        "changes no verdict, so nodes may differ.") { DefaultNote = "`true`" };
 
     public static readonly Key<Duration> MaxStreamAge = new("maxStreamAge", Quantities.Time.Positive(),
         "A node ends each call of `SubmitBatches` between half this age and this age, so that a gateway can spread the streams evenly. " +
@@ -65,7 +69,7 @@ internal static class LiveKeys
 
     public static readonly GroupShape Group = new("the live group", Cluster, Listen, BasePort, CoreShare, EmulateNetwork, Slowdown,
         Addresses, Tls, Secret, Token, ProtocolVersion, ServiceKeys.Postgres, ServiceKeys.Redis, ServiceKeys.Jaeger, ServiceKeys.GrpcPort,
-        MaxStreamAge, EmulateHardware)
+        MaxStreamAge, EmulateHardware, GroupSignatures)
     {
         // Written defaults would fix the ports of a resolved scenario that leaves them open.
         Applies = (live, _) => !(live.Has(EmulateNetwork) || live.Has(Slowdown) || live.Has(ProtocolVersion) || live.Has(MaxStreamAge)

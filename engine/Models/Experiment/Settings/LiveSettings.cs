@@ -58,9 +58,15 @@ public sealed record LiveSettings
     /// <summary>File with the token that HTTP clients need to submit transactions; null if none is needed.</summary>
     public string? Token { get; init; }
 
-    /// <summary>The newest protocol version that the nodes speak, within <see cref="ProtocolVersions"/>; null for the newest of the
-    /// release.</summary>
+    /// <summary>The newest protocol version that the nodes speak, as the scenario states it; null for the newest of the
+    /// release. A stored scenario may state one that is no longer spoken.</summary>
     public int? ProtocolVersion { get; init; }
+
+    /// <summary>The newest protocol version that the nodes really speak.</summary>
+    public int NewestVersion => Math.Max(ProtocolVersion ?? PeerVersions.Newest, PeerVersions.Oldest);
+
+    /// <summary>Whether nodes may check several signatures at once. No verdict depends on it.</summary>
+    public bool GroupsSignatures { get; init; } = true;
 
     /// <summary>The age by which a node ends a call of <c>SubmitBatches</c>; positive, or null for never.</summary>
     public Duration? StreamAgeMax { get; init; }

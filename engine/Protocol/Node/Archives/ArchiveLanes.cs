@@ -3,8 +3,8 @@ using Aurigraph.Units;
 
 namespace Aurigraph.Node.Archives;
 
-/// <summary>Sends the messages of archives only on a lane whose protocol version has them.</summary>
-/// <param name="lanes">Tell their versions.</param>
+/// <summary>Sends the messages of archives once their lane is up.</summary>
+/// <param name="lanes">Tell whether it is.</param>
 /// <param name="network">Sends.</param>
 internal sealed class ArchiveLanes(IPeerLanes lanes, INetworkPort network)
 {
@@ -17,14 +17,13 @@ internal sealed class ArchiveLanes(IPeerLanes lanes, INetworkPort network)
     /// <param name="peer">Another slim node.</param>
     /// <param name="message">The message.</param>
     /// <param name="waited">The time since the first attempt.</param>
-    /// <returns>False if the peer is away or too old, or its lane is full. Null if the caller should try again.</returns>
+    /// <returns>False if the peer is away, or its lane is full. Null if the caller should try again.</returns>
     public bool? TrySend(NodeId peer, NetworkMessage message, Duration waited)
     {
         // Slim nodes connect to each other only when they have something to send.
         lanes.Connect(peer);
-        int version = lanes.VersionOf(peer, TrafficClass.Bulk);
-        if (version == 0 && waited < Patience)
-            return null;
-        return version >= PeerVersions.WithArchiveParts && network.Send(peer, message, TrafficClass.Bulk) == SendResult.Accepted;
+        if (lanes.VersionOf(peer, TrafficClass.Bulk) == 0)
+            return waited < Patience ? null : false;
+        return network.Send(peer, message, TrafficClass.Bulk) == SendResult.Accepted;
     }
 }

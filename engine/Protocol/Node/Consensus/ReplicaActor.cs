@@ -56,7 +56,7 @@ internal sealed class ReplicaActor : UntypedActor, ICoreEnvironment
     public ReplicaActor(NodeSettings settings, NodePorts ports, NodeLink link)
     {
         (_settings, _ports, _link) = (settings, ports, link);
-        _ledger = new LedgerApplier(settings, ports, Self, link.Agreement) { Progress = link.Progress };
+        _ledger = new LedgerApplier(settings, ports, Self) { Progress = link.Progress };
         RecoveredLog recovered = ports.Log.Recover();
         LedgerState state = ports.State.Recover() ?? LedgerState.Empty;
         RestoredState restored = recovered.State ?? RestoredState.None;

@@ -1,6 +1,5 @@
 using Akka.Actor;
 using Aurigraph.Applications.Records;
-using Aurigraph.Node.Agreement;
 using Aurigraph.Node.Calls;
 using Aurigraph.Node.Events;
 using Aurigraph.Node.Operations;
@@ -17,9 +16,9 @@ namespace Aurigraph.Node.Ledger;
 /// <see cref="LedgerCheckpoints"/> writes it. Stops applying while the write buffers are full.</summary>
 /// <remarks>Runs on the actor that owns it, which receives the completions of disk and CPU. Reports wait in a queue, so a call never
 /// re-enters the owner.</remarks>
-internal sealed partial class LedgerApplier(NodeSettings settings, NodePorts ports, IActorRef owner, NetworkAgreement? agreement)
+internal sealed partial class LedgerApplier(NodeSettings settings, NodePorts ports, IActorRef owner)
 {
-    private readonly LedgerCheckpoints _checkpoints = new(settings, ports, owner, agreement);
+    private readonly LedgerCheckpoints _checkpoints = new(settings, ports, owner);
     private readonly Queue<LedgerReport> _reports = new();
 
     // Reads wait for their index; captures and queries wait until the balances match the book.

@@ -1,6 +1,5 @@
 using Akka.Actor;
 using Aurigraph.Applications.Records;
-using Aurigraph.Node.Agreement;
 using Aurigraph.Node.Ports;
 using Aurigraph.Node.Records;
 using Aurigraph.Node.Wire;
@@ -12,7 +11,7 @@ namespace Aurigraph.Node.Ledger;
 /// one per <see cref="NodeSettings.CheckpointInterval"/> unless much has changed. Whole checkpoints use no write buffers: only
 /// the entries that the log must keep and the changed records make them early, or stop applying. One that records have made early only
 /// amends the last whole checkpoint, if few accounts have changed.</summary>
-internal sealed class LedgerCheckpoints(NodeSettings settings, NodePorts ports, IActorRef owner, NetworkAgreement? agreement)
+internal sealed class LedgerCheckpoints(NodeSettings settings, NodePorts ports, IActorRef owner)
 {
     /// <summary>A checkpoint is due after this many entries, because the log keeps them in memory until then.</summary>
     private const int EntriesMax = 16_384;
@@ -75,8 +74,7 @@ internal sealed class LedgerCheckpoints(NodeSettings settings, NodePorts ports, 
     {
         if (_writingBytes > 0 || _changedBytes == 0)
             return;
-        // Until all nodes are upgraded, this one may go back to a release that refuses an amended checkpoint.
-        bool mayAmend = AreRecordsDue && agreement?.Uses(PeerVersions.WithSignatureGroups) != false;
+        bool mayAmend = AreRecordsDue;
         (_beganAt, _writingBytes, _writingEntries) = (ports.Clock.Now, _changedBytes, _changedEntries);
         (_writingRecords, _writingRecordBytes) = (records, _changedRecordBytes);
         DropChanges();

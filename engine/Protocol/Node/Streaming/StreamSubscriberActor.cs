@@ -43,7 +43,7 @@ internal sealed class StreamSubscriberActor : UntypedActor
         (_settings, _ports, _link) = (settings, ports, link);
         _applied = ports.State.Recover()?.Applied ?? LogIndex.Zero;
         _subscription = new Subscription(settings, ports.Clock, link, _applied);
-        _ledger = new LedgerApplier(settings, ports, Self, link.Agreement) { Progress = link.Progress };
+        _ledger = new LedgerApplier(settings, ports, Self) { Progress = link.Progress };
         _relay = settings.Children.Count > 0 ? new StreamRelay(settings, ports, link, _applied) : null;
         _snapshot = new SnapshotReceiver(
             new IncomingSnapshot(settings.Accounts, settings.KeepsAccounts ? ports.State.Staging : new NoAccounts(), ports.State.Records),
@@ -314,11 +314,8 @@ internal sealed class StreamSubscriberActor : UntypedActor
         NodeId former = _subscription.Publisher;
         if (_restoring || former.IsNone)
             return;
-        // An older validator would take a question for a new subscription. A lane that is down has no version, and may lead to one.
-        int version = _ports.Peers?.Lanes.VersionOf(former, TrafficClass.Control) ?? PeerVersions.Newest;
-        if (version is > 0 and < PeerVersions.WithStreamQuestions)
-            return;
-        if (_subscription.CheckFastStream(reachesPublisher: version > 0) is { } wait)
+        bool reachesPublisher = _ports.Peers?.Lanes.VersionOf(former, TrafficClass.Control) != 0;
+        if (_subscription.CheckFastStream(reachesPublisher) is { } wait)
             _fastStreamTimer.Set(wait);
         ReportChange(former);
     }

@@ -46,7 +46,7 @@ internal enum Feature
     /// <summary>The validators found the network, and other nodes start late.</summary>
     Founding,
 
-    /// <summary>Nodes start with an older protocol version, and are upgraded.</summary>
+    /// <summary>The data folders have stored an older protocol version, and the nodes start one after another.</summary>
     OlderVersion,
 
     /// <summary>Validators keep few entries, so that a node which was away needs a snapshot.</summary>

@@ -27,9 +27,11 @@ internal static class FeatureRules
         (WholeCheckpoints, [BalancesOnDisk]),
         (ValidatorsAdmit, [SlimNodesAdmit]),
 
-        // An application makes the whole load, and needs a recent protocol version.
-        (OwnApplication, [Calls, OlderVersion]),
-        (MixRecords, [OlderVersion]),
+        // An application makes the whole load.
+        (OwnApplication, [Calls]),
+
+        // A new network has no folders yet.
+        (Founding, [OlderVersion]),
 
         // No scenario may change the members if clients submit to them.
         (MemberChanges, [ValidatorsAdmit]),

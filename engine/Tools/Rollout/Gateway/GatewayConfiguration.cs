@@ -238,7 +238,7 @@ internal sealed class GatewayConfiguration
                 option redispatch 1
                 retries {2 * nodes.Count}
                 option httpchk
-                http-check send meth GET uri /q/health/ready hdr {ClientTraffic.GatewayHeader} 1
+                http-check send meth GET uri /q/health/ready
                 http-check expect status 200
                 default-server {Checks}{observing} maxconn 1024 {Resolution}
 

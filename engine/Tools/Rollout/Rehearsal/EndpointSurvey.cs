@@ -87,12 +87,8 @@ public sealed class EndpointSurvey(ExperimentDefinition experiment)
     {
         using AccountKeys? keys = experiment.Crypto.Scheme == SignatureScheme.None
             ? null : new AccountKeys(experiment.Crypto.Scheme, experiment.Seed);
-        Task UntilVersionAsync(int version) => UntilAsync(() => GetAsync(client, addresses, Admitting, Info, cancellation),
-            a => a.Status == 200 && (int?)JsonNode.Parse(a.Text)!["protocol"]?["stateVersion"] >= version, cancellation);
         var source = new TransferSource(experiment, keys, Driver);
-        if (experiment.Workload.Mix is not null)
-            await UntilVersionAsync(experiment.VersionForCalls());
-        await SubmitAsync(client, addresses, source.Next(1), "transfer", 202, cancellation);
+        await SubmitAsync(client, addresses, source.Next(1), "transfer", cancellation);
         int size = (int)experiment.Workload.TransactionSize.Bytes;
         byte[] code = Code[..Math.Min(Code.Length, ContractDeployment.Room(size))].ToArray();
         if (code.Length == 0)
@@ -101,13 +97,7 @@ public sealed class EndpointSurvey(ExperimentDefinition experiment)
         var head = Transfer.Read(source.Next(1));
         ContractDeployment.Write(deployment.AsSpan(0, size), head.From, head.Nonce, code);
         keys?.Sign(head.From, deployment);
-        bool isHeld = experiment.Live.ProtocolVersion < ProtocolVersions.WithContracts;
-        // Nodes agree on their version a moment after they have all started. If they do not, the deployment is refused and counts as wrong.
-        if (!isHeld)
-            await UntilVersionAsync(ProtocolVersions.WithContracts);
-        await SubmitAsync(client, addresses, deployment, "deployment of a contract", isHeld ? 503 : 202, cancellation);
-        if (isHeld)
-            return;
+        await SubmitAsync(client, addresses, deployment, "deployment of a contract", cancellation);
         string path = $"{Contracts}/{ContractStore.HashOf(code)}";
         foreach (NodeId node in addresses.All.Keys.Where(n => n.Role != NodeRole.Slim))
         {
@@ -121,14 +111,14 @@ public sealed class EndpointSurvey(ExperimentDefinition experiment)
     }
 
     private async Task SubmitAsync(
-        HttpClient client, AddressBook addresses, byte[] transaction, string what, int expected, CancellationToken cancellation)
+        HttpClient client, AddressBook addresses, byte[] transaction, string what, CancellationToken cancellation)
     {
         NodeId node = Admitting;
         using var body = new StringContent(new JsonObject { ["raw"] = Convert.ToBase64String(transaction) }.ToJsonString(),
             System.Text.Encoding.UTF8, "application/json");
         (int status, string reply) = await AnswerAsync(() => client.PostAsync(At(addresses, node, Transactions), body, cancellation),
             cancellation);
-        _answers.Add(new EndpointAnswer(node.ToString(), Transactions, status, expected));
+        _answers.Add(new EndpointAnswer(node.ToString(), Transactions, status, 202));
         if (status != 202)
             return;
         string path = $"{Transactions}/{JsonNode.Parse(reply)!["id"]}";

@@ -33,9 +33,8 @@ internal sealed class BatchCall(EndpointContext node, ClientStream<Batch> batche
     private readonly VersionCheck _versions = new(node.View);
     private readonly StreamRefusals _order = new(node.View.Identity, node.Settings);
 
-    // Why the network cannot take the calls of the present batch, without keys and with them; null if it can.
-    private Refusal? _oldForCalls;
-    private Refusal? _oldForKeys;
+    // Why the network cannot take the present batch; null if it can.
+    private Refusal? _oldVersion;
 
     private int Size => _identity.TransactionSize + _identity.SignatureSize;
 
@@ -88,9 +87,7 @@ internal sealed class BatchCall(EndpointContext node, ClientStream<Batch> batche
     private async ValueTask TakeAllAsync(Batch batch, ulong number)
     {
         Present.Open(batch.Transactions.Memory);
-        bool checksVersion = Present.HasCalls && !IsOfLoadDriver(batch);
-        _oldForCalls = checksVersion ? _versions.RefusalOfCalls(withKeys: false) : null;
-        _oldForKeys = checksVersion && _identity.Calls.Records.HasRecords ? _versions.RefusalOfCalls(withKeys: true) : null;
+        _oldVersion = IsOfLoadDriver(batch) ? null : _versions.Judge();
         int count = Present.Count;
         if (!Present.IsWhole)
         {
@@ -141,9 +138,7 @@ internal sealed class BatchCall(EndpointContext node, ClientStream<Batch> batche
     {
         if (ContractDeployment.IsMarked(transfer))
             return Wrong("it deploys a contract", "only transfers in a batch; deploy with Submit");
-        return TransactionBytes.FaultOf(transfer, _identity) is { } fault ? Wrong(fault.Error, fault.Expected)
-            : Call.HasKeys(transfer) ? _oldForKeys
-            : Call.IsMarked(transfer) ? _oldForCalls : null;
+        return TransactionBytes.FaultOf(transfer, _identity) is { } fault ? Wrong(fault.Error, fault.Expected) : _oldVersion;
     }
 
     /// <summary>Submits as many transfers as find room, and returns their number. If none does in time, the node rejects all.</summary>

@@ -144,27 +144,21 @@ internal sealed class ConnectionListener(SocketNetwork network, SocketNetworkOpt
         byte[] challenge = Handshake.WriteChallenge();
         await Handshake.SendAsync(transport, challenge).ConfigureAwait(false);
         challenge = Handshake.ContentOf(challenge);
-        bool isTooOld = greeting.Version < Handshake.FirstVersion;
-        (RefusalKind outcome, string text) = isTooOld
-            ? (RefusalKind.Version, $"it {Handshake.TooOld(greeting.Version)}")
-            : options.Secret.IsProven(
-                await Handshake.ReceiveAsync(transport).ConfigureAwait(false), ProvingSide.Dialling, received, challenge)
-                ? Judge(greeting, certificate)
-                : (RefusalKind.Secret, "it does not prove that it knows the secret of the cluster; expected the same `live.secret`");
+        byte[] shown = await Handshake.ReceiveAsync(transport).ConfigureAwait(false);
+        (RefusalKind outcome, string text) = options.Secret.IsProven(shown, ProvingSide.Dialling, received, challenge)
+            ? Judge(greeting, certificate)
+            : (RefusalKind.Secret, "it does not prove that it knows the secret of the cluster; expected the same `live.secret`");
         certificate?.Dispose();
-        if (!isTooOld)
+        byte[] answer = Handshake.Write(AnswerOf(outcome, text, VersionsFor(greeting)));
+        await Handshake.SendAsync(transport, answer).ConfigureAwait(false);
+        if (outcome == RefusalKind.None)
         {
-            byte[] answer = Handshake.Write(AnswerOf(outcome, text, VersionsFor(greeting)));
-            await Handshake.SendAsync(transport, answer).ConfigureAwait(false);
-            if (outcome == RefusalKind.None)
-            {
-                byte[] proof = options.Secret.Prove(ProvingSide.Listening, received, challenge, Handshake.ContentOf(answer));
-                await Handshake.SendAsync(transport, Handshake.WriteProof(proof)).ConfigureAwait(false);
-                return (transport, greeting);
-            }
+            byte[] proof = options.Secret.Prove(ProvingSide.Listening, received, challenge, Handshake.ContentOf(answer));
+            await Handshake.SendAsync(transport, Handshake.WriteProof(proof)).ConfigureAwait(false);
+            return (transport, greeting);
         }
         await DrainAsync(transport, socket).ConfigureAwait(false);
-        throw new ConnectionException(outcome, isTooOld ? text : text + Handshake.ReleaseNote(greeting.Release));
+        throw new ConnectionException(outcome, text + Handshake.ReleaseNote(greeting.Release));
     }
 
     private GreetingAnswer AnswerOf(RefusalKind outcome, string text, VersionRange versions) => outcome == RefusalKind.Secret
@@ -241,9 +235,8 @@ internal sealed class ConnectionListener(SocketNetwork network, SocketNetworkOpt
         else
         {
             var trafficClass = (TrafficClass)greeting.Lane;
-            int version = Math.Min(options.Versions.Newest, greeting.Version);
-            options.Agreement?.Greeted(greeting.Sender, greeting.Incarnation, version);
-            using FramedConnection connection = network.Incoming(transport, greeting.Sender, trafficClass, window, version);
+            options.Agreement?.Greeted(greeting.Sender, greeting.Incarnation);
+            using FramedConnection connection = network.Incoming(transport, greeting.Sender, trafficClass, window);
             network.Reached(greeting.Sender);
             why = await _known.RunAsync(connection, (greeting.Sender, trafficClass), connection.RunAsync).ConfigureAwait(false);
             // The peer may wait for credit on a lane that no longer exists here. A new connection makes it check its lanes.

@@ -70,8 +70,6 @@ internal static class Dialer
         await Handshake.SendAsync(transport, sent).ConfigureAwait(false);
         sent = Handshake.ContentOf(sent);
         byte[] challenge = await Handshake.ReceiveAsync(transport).ConfigureAwait(false);
-        if (Handshake.VersionOf(challenge) is var version and < Handshake.FirstVersion)
-            throw new ConnectionException(RefusalKind.Version, $"{Name(address, greeting)} {Handshake.TooOld(version)}");
         byte[] proof = secret.Prove(ProvingSide.Dialling, sent, challenge);
         await Handshake.SendAsync(transport, Handshake.WriteProof(proof)).ConfigureAwait(false);
         byte[] received = await Handshake.ReceiveAsync(transport).ConfigureAwait(false);

@@ -14,12 +14,9 @@ internal static class FolderSettings
         IsSigned = experiment.Crypto.Scheme == SignatureScheme.None ? null : transaction => IsSigned(experiment, transaction),
     };
 
-    /// <summary>The rule for groups accepts what any protocol version has admitted.</summary>
     private static bool IsSigned(ExperimentDefinition experiment, ReadOnlyMemory<byte> transaction)
     {
         using var keys = new AccountKeys(experiment.Crypto.Scheme, experiment.Seed);
-        bool isValid = false;
-        new TransferVerifier(keys).VerifyTogether([transaction], new Span<bool>(ref isValid));
-        return isValid;
+        return new TransferVerifier(keys).Verify(transaction);
     }
 }

@@ -263,7 +263,7 @@ internal sealed partial class LiveNode : IAsyncDisposable
         if (journal is not null)
             _opened.OnClose(_shared.Usage!.Add(Id, journal, counters, loop));
         SingleSubmissions? submissions = entrance is null ? null
-            : new(entrance, StatusesOf(settings, services), _shared.Verifier, loop.PostAt) { AdmitsByGroupRule = entry.AdmitsByGroupRule };
+            : new(entrance, StatusesOf(settings, services), _shared.Verifier, loop.PostAt);
         _opened.Add(services).Start(feed, submissions?.Statuses, agreement.Ledger, peers.Calls);
         var view = new NodeView(Identity(experiment, addresses, settings), counters, Id, submissions, _options.DataFolder(Id))
         {

@@ -124,7 +124,8 @@ public sealed class NodeHost(NodeHostOptions options) : IAsyncDisposable
         ClusterMembership membership = _opened.Add(new ClusterMembership(options, nodes, addresses, credentials));
         if (options.OwnsProcess)
             _warmUp = _opened.Add(new ProcessWarmUp(membership, limit => PractiseAsync(nodes, budget, keys, limit)));
-        return new SharedParts(budget, compute, keys is null ? null : new TransferVerifier(keys), membership,
+        TransferVerifier? verifier = keys is null ? null : new(keys) { FormsGroups = options.Experiment.Live.GroupsSignatures };
+        return new SharedParts(budget, compute, verifier, membership,
             options.JournalFolder is null ? null : _opened.Add(new UsageSampler()), Warm);
     }
 

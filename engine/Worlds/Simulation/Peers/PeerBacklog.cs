@@ -17,7 +17,7 @@ internal static class PeerBacklog
 
     private static IEnumerable<string> Unready(SimulatedWorld world)
     {
-        if (!world.Recorder.Leadership.CanCommit)
+        if (!world.Recorder.Leadership.CanCommit || !world.Full!.Agreement.IsLoadDue)
             yield break;
         SimulatedNode leader = world.Find(world.Recorder.Leadership.Leader);
         foreach (SimulatedNode node in world.Nodes.Where(n => n == leader || AreConnected(n, leader)))
@@ -36,7 +36,7 @@ internal static class PeerBacklog
             return [];
         IEnumerable<string> behind = awaited.Where(n => n.Peers!.Agreement!.Status.StateVersion < spoken)
             .Select(n => $"{n.Id} does not use protocol version {spoken}, although all nodes speak it");
-        bool lacksSwitch = spoken >= PeerVersions.WithHistories && world.Recorder.Leadership.CanCommit && !world.Full!.Ledger.HasSwitched;
+        bool lacksSwitch = world.Recorder.Leadership.CanCommit && !world.Full!.Ledger.HasSwitched;
         return lacksSwitch ? behind.Append("the ledger has not moved to its newest version") : behind;
     }
 
@@ -47,9 +47,7 @@ internal static class PeerBacklog
         select $"the archive of {node.Id} lacks {gap}, which another slim node has";
 
     private static bool CanFill(SimulatedNode giver, SimulatedNode taker, ArchiveGap gap) =>
-        ArchiveOf(giver) is { } archive && gap.HashAfter is { } hash
-        && new[] { giver, taker }.All(n => n.Peers!.Agreement!.Range.Newest >= PeerVersions.WithArchiveParts)
-        && archive.ExcerptFor(gap.First, gap.Last, hash) is not null;
+        ArchiveOf(giver) is { } archive && gap.HashAfter is { } hash && archive.ExcerptFor(gap.First, gap.Last, hash) is not null;
 
     private static ArchiveFeed? ArchiveOf(SimulatedNode node) => (node.Stores as StoresOnFiles)?.Feed;
 

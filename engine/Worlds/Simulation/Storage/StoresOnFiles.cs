@@ -261,7 +261,7 @@ internal sealed partial class StoresOnFiles : INodeStores
     {
         _storage = StorageProvider.Open(Folder, Settings, OnFailed, _process.Time);
         if (_needsPreset)
-            _storage.PresetFounding();
+            _storage.PresetFounding(Experiment.Simulation.StoredProtocol ?? Experiment.Live.NewestVersion);
         _needsPreset = false;
         LedgerState state = _storage.RecoverState();
         _files = _storage.OpenAgreement(_node.NewestVersion);

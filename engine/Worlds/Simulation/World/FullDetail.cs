@@ -161,9 +161,7 @@ internal sealed class FullDetail
             if (Transactions.LastKey() is { } key)
                 asked.ReadRecord(key, reading => Ledger.OnReading(asked.Id, key, reading));
         }
-        bool mayDeploy = Experiment.Live.ProtocolVersion is null or >= ProtocolVersions.WithContracts
-            || _world.Find(node).Peers?.Agreement!.Status.StateVersion >= ProtocolVersions.WithContracts;
-        return Transactions.Fill(group, mayDeploy);
+        return Transactions.Fill(group);
     }
 
     /// <summary>Checks the archives of the running nodes, at the end of the run.</summary>

@@ -53,9 +53,8 @@ internal sealed class TransactionIntake(EndpointContext context)
     {
         if (ContractDeployment.IsMarked(transaction))
             RequireDeployable(ContractDeployment.CodeOf(transaction));
-        // The load driver may start right after a new network. The node holds its calls until the version is agreed.
-        if (Call.IsMarked(transaction) && !http.Request.Headers.ContainsKey(DueHeader)
-            && _versions.RefusalOfCalls(Call.HasKeys(transaction)) is { } early)
+        // The load driver may start right after a new network. The node holds its transactions until the version is agreed.
+        if (!http.Request.Headers.ContainsKey(DueHeader) && _versions.Judge() is { } early)
             throw new RequestRefusedException(early);
         RequireLeader(transaction, http.Request);
         using Activity? span = context.Traces.Begin(http.Request);
@@ -120,8 +119,6 @@ internal sealed class TransactionIntake(EndpointContext context)
     /// <summary>Every deployment of a client passes here before it is ordered.</summary>
     private void RequireDeployable(ReadOnlySpan<byte> code)
     {
-        if (_versions.RefusalOfContracts() is { } early)
-            throw new RequestRefusedException(early);
         if (context.Settings.Contracts() is { } stored && !stored.CanHold(code))
             throw new RequestRefusedException(new Refusal(StatusCodes.Status507InsufficientStorage,
                 $"the ledger has no room for this code: it holds {stored.Count} contracts with {stored.Bytes} bytes",

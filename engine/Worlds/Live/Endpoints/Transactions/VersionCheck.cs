@@ -1,4 +1,3 @@
-using Aurigraph.Experiment;
 using Aurigraph.Live.Endpoints.Replies;
 using Aurigraph.Live.Nodes;
 using Aurigraph.Units;
@@ -6,25 +5,28 @@ using Microsoft.AspNetCore.Http;
 
 namespace Aurigraph.Live.Endpoints.Transactions;
 
-/// <summary>Tells a client if some nodes could not read its transaction yet. Thread-safe.</summary>
+/// <summary>Tells a client if the network has yet to move to a protocol version of this release. Thread-safe.</summary>
 /// <param name="node">Knows the version of the network.</param>
 internal sealed class VersionCheck(INodeView node)
 {
     // The version never falls, and reading the node's figures is too slow for every request.
-    private volatile int _known;
+    private volatile bool _isAgreed;
 
-    /// <summary>Null if the network takes calls that name keys, or calls that name none.</summary>
-    public Refusal? RefusalOfCalls(bool withKeys) => RefusalOf(withKeys ? "calls with keys" : "calls", PeerVersions.ForCalls(withKeys));
-
-    /// <summary>Null if the network takes deployments that have the size of a transfer.</summary>
-    public Refusal? RefusalOfContracts() => RefusalOf("contracts", ProtocolVersions.WithContracts);
-
-    private Refusal? RefusalOf(string feature, int needed)
+    /// <summary>Null if the network takes transactions. Also null while the node is cut off: it may not know the version then, and
+    /// refuses for that reason.</summary>
+    public Refusal? Judge()
     {
-        int version = _known >= needed ? needed : _known = node.Read().Protocol?.StateVersion ?? needed;
-        return version >= needed ? null : new Refusal(StatusCodes.Status503ServiceUnavailable,
-            $"{feature} need protocol version {needed} on all nodes, but the network uses version {version}",
-            $"send it again when all nodes run, with a release that has {feature} and without `live.protocolVersion`; "
+        if (_isAgreed || node.Entrance?.IsCutOff() == true)
+            return null;
+        int version = node.Read().Protocol?.StateVersion ?? PeerVersions.Oldest;
+        if (version >= PeerVersions.Oldest)
+        {
+            _isAgreed = true;
+            return null;
+        }
+        return new Refusal(StatusCodes.Status503ServiceUnavailable,
+            $"transactions need protocol version {PeerVersions.Oldest} on all nodes, but the network uses version {version}",
+            "send it again when all nodes run, and none is held by `live.protocolVersion`; "
             + "protocol.waitingFor in /api/v11/info of a validator names those that are missing", Reason: "version");
     }
 }
