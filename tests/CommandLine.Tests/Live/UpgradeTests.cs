@@ -73,16 +73,18 @@ public sealed class UpgradeTests(ITestOutputHelper output)
         foreach (Container container in all)
             network.Start(container, "a.yaml", OldProgram, HeldAt(7));
         await network.UntilReadyAsync(all);
-        await network.LoadAsync("a.yaml", all);
         string disputed = $$"""{"raw":"{{Convert.ToBase64String(DisputedTransfer())}}"}""";
         Task<(HttpStatusCode Status, JsonNode? Reply)> SubmitAsync() => network.PostAsync(NodeId.Business(1), Transactions, disputed);
 
         foreach (Container container in all.Reverse())
         {
             Assert.Equal(HttpStatusCode.UnprocessableEntity, (await SubmitAsync()).Status);
-            await network.RestartAsync([container], "a.yaml", OldProgram);
+            await network.StopAsync([container]);
+            network.Start(container, "a.yaml", OldProgram);
+            await network.UntilReadyAsync([container]);
         }
         await UntilVersionAsync(network, all, PeerVersions.Oldest);
+        await network.LoadAsync("a.yaml", all);
         foreach (Container container in all)
             await network.RestartAsync([container], "a.yaml");
         (HttpStatusCode status, JsonNode? reply) = await SubmitAsync();
@@ -120,8 +122,8 @@ public sealed class UpgradeTests(ITestOutputHelper output)
         foreach (Container container in all)
             network.Start(container, "a.yaml", OldProgram, HeldAt(5));
         await network.UntilReadyAsync(all);
-        await network.LoadAsync("a.yaml", all);
-        await network.EndLoadAsync();
+        await TransferAsync(network, NodeId.Business(1), nonce: 1);
+        string hash = await network.UntilEqualAsync(all);
         await network.StopAsync(all);
 
         CommandOutcome held = (await network.Start(all[0], "a.yaml", null, HeldAt(5)).EndAsync()).Exits(ExitCode.Usage);
@@ -130,6 +132,7 @@ public sealed class UpgradeTests(ITestOutputHelper output)
         foreach (Container container in all)
             network.Start(container, "mix.yaml");
         await network.UntilReadyAsync(all);
+        Assert.Equal(hash, await network.UntilEqualAsync(all));
         await network.LoadAsync("mix.yaml", all);
         await UntilVersionAsync(network, all, PeerVersions.Newest);
 
@@ -145,14 +148,14 @@ public sealed class UpgradeTests(ITestOutputHelper output)
         foreach (Container container in all)
             network.Start(container, "a.yaml", OldProgram, container == held ? HeldAt(5) : []);
         await network.UntilReadyAsync(all);
-        await network.LoadAsync("a.yaml", [held]);
+        await TransferAsync(network, held.Nodes[0], nonce: 1);
 
         await network.StopAsync([replaced]);
         Directory.Delete(network[$"data/{replaced.Nodes[0]}"], recursive: true);
         network.Start(replaced, "a.yaml");
         await network.UntilReadyAsync([replaced]);
 
-        await network.ServesAsync("a validator of this release has joined");
+        await TransferAsync(network, held.Nodes[0], nonce: 2);
         foreach (Container container in all)
             Assert.InRange((int)(await network.ProtocolAsync(container.Nodes[0]))!["stateVersion"]!, PeerVersions.Unagreed, 5);
     }
@@ -203,6 +206,17 @@ public sealed class UpgradeTests(ITestOutputHelper output)
         await network.LoadAsync("transfers.yaml", all);
         await network.LoadAsync("mix.yaml", all);
         return all;
+    }
+
+    /// <summary>Pays over HTTP, because the load driver of this release cannot talk to a node that is held.</summary>
+    private static async Task TransferAsync(OperatedNetwork network, NodeId node, int nonce)
+    {
+        (HttpStatusCode status, JsonNode? reply) =
+            await network.PostAsync(node, Transactions, $$"""{"fromAddress":7,"toAddress":8,"amount":9,"nonce":{{nonce}}}""");
+        Assert.Equal(HttpStatusCode.Accepted, status);
+        await network.UntilAsync(
+            async () => (string?)(await network.GetAsync(node, $"{Transactions}/{reply!["id"]}"))?["outcome"] == "applied",
+            "the transfer is applied");
     }
 
     private static async Task UntilVersionAsync(OperatedNetwork network, IEnumerable<Container> containers, int version)
