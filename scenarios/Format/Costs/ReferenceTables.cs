@@ -1,6 +1,6 @@
 namespace Aurigraph.Scenarios.Costs;
 
-/// <summary>The reference cost tables of all releases. Each stays in the catalog under the release that introduced it.</summary>
+/// <summary>The reference cost tables in the catalog. Each has the name of the release that introduced it.</summary>
 public static class ReferenceTables
 {
     /// <summary>The name of the table that scenarios use by default.</summary>
@@ -18,7 +18,7 @@ public static class ReferenceTables
 
     /// <summary>This release, and the earlier ones whose cost tables still apply. That is judged from the changes to the node, and not
     /// measured. A release that changes the work for a transaction starts the list again.</summary>
-    internal static IReadOnlyList<string> ReleasesWithSameCosts { get; } = ["0.6.0"];
+    internal static IReadOnlyList<string> ReleasesWithSameCosts { get; } = ["0.6.0", "0.7.0"];
 
     /// <summary>The keys <c>version</c> and <c>machine</c> of the default table. It keeps its values when the node changes, because the
     /// factors that users have from <c>calibrate --quick</c> are relative to it.</summary>

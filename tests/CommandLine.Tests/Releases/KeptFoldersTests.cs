@@ -1,3 +1,4 @@
+using System.Net;
 using System.Text;
 using System.Text.Json;
 using System.Text.Json.Nodes;
@@ -34,6 +35,12 @@ public sealed class KeptFoldersTests
     private const string SixthWhole = "f3485a82/whole";
     private const string SixthUpgraded = "f3485a82/upgraded";
     private const string SixthRecords = "f3485a82/records";
+    private const string Seventh = "19a29868/cluster";
+    private const string SeventhWhole = "19a29868/whole";
+    private const string SeventhUpgraded = "19a29868/upgraded";
+    private const string SeventhRecords = "19a29868/records";
+    private const string SeventhAmended = "19a29868/amended";
+    private const string SeventhHeld = "19a29868/held";
 
     private static readonly NodeId Lagging = NodeId.Validator(3);
     private static readonly NodeId Origin = NodeId.Business(1);
@@ -56,6 +63,10 @@ public sealed class KeptFoldersTests
     [InlineData(Sixth)]
     [InlineData(SixthWhole)]
     [InlineData(SixthUpgraded)]
+    [InlineData(Seventh)]
+    [InlineData(SeventhWhole)]
+    [InlineData(SeventhUpgraded)]
+    [InlineData(SeventhHeld)]
     public async Task Log_and_archive_hold_every_transfer_and_some_come_after_the_checkpoint(string name)
     {
         var kept = KeptCluster.Read(name);
@@ -85,6 +96,10 @@ public sealed class KeptFoldersTests
     [InlineData(Sixth, false)]
     [InlineData(SixthWhole, false)]
     [InlineData(SixthUpgraded, false)]
+    [InlineData(Seventh, false)]
+    [InlineData(SeventhWhole, false)]
+    [InlineData(SeventhUpgraded, false)]
+    [InlineData(SeventhHeld, false)]
     public async Task All_nodes_reach_the_hashes_that_the_release_reported_and_go_on_alike(string name, bool executesAgain)
     {
         var kept = KeptCluster.Read(name);
@@ -117,6 +132,8 @@ public sealed class KeptFoldersTests
 
     [Theory]
     [InlineData(SixthRecords)]
+    [InlineData(SeventhRecords)]
+    [InlineData(SeventhAmended)]
     public async Task Every_record_has_the_value_that_the_release_reported_also_on_a_node_that_executes_the_whole_log(string name)
     {
         var kept = KeptCluster.Read(name);
@@ -134,6 +151,24 @@ public sealed class KeptFoldersTests
             foreach (NodeId node in All.Except([Slim]))
                 Assert.Equal(value, (string?)(await nodes.GetAsync(node, $"/api/v11/records?key={Uri.EscapeDataString(key)}"))["value"]);
         }
+    }
+
+    [Fact]
+    public async Task A_network_that_was_held_takes_no_transfer_until_its_last_node_has_started()
+    {
+        await using RunningNodes nodes = KeptCluster.Unpack(SeventhHeld);
+        await nodes.StartAsync(Origin);
+        await StartAsync(nodes, All[..3]);
+
+        await nodes.UntilAsync(async () => (await nodes.RefusalAsync(Origin, Fresh)).Contains("uses version 4", StringComparison.Ordinal),
+            "the node says why it refuses");
+        Assert.Equal(HttpStatusCode.ServiceUnavailable, await nodes.StatusOfAsync(Origin, "/q/health/ready"));
+        Assert.Equal("""["slim-1"]""", (await nodes.GetAsync(All[0], "/api/v11/info"))["protocol"]!["waitingFor"]!.ToJsonString());
+        Assert.All(All[..4], node => Assert.Equal(["promised: 4", "state: 4"], File.ReadLines($"{nodes.FolderOf(node)}/protocol")));
+
+        await nodes.StartAsync(Slim);
+        await nodes.UntilReadyAsync(All);
+        await nodes.FinalizeAsync(Origin, Fresh);
     }
 
     [Fact]
@@ -160,8 +195,8 @@ public sealed class KeptFoldersTests
         await using RunningNodes nodes = KeptCluster.Unpack(First, "consensus.retainedEntries=1", "storage.state=disk");
         Directory.Delete(nodes.FolderOf(Slim), recursive: true);
 
-        await StartAsync(nodes, All[0], All[1], Origin);
-        await StartAsync(nodes, Lagging, Slim);
+        await StartAsync(nodes, All[0], All[1]);
+        await StartAsync(nodes, Origin, Lagging, Slim);
         Assert.Equal(reported.StateHash, (await AgreedAsync(nodes, reported.LastApplied)).StateHash);
         await nodes.FinalizeAsync(Origin, Fresh);
 
