@@ -27,6 +27,7 @@ internal static class ConsoleSummary
     private static readonly string[] Symptoms =
     [
         NodesBehind.WarningCode, ShortWarmup.WarningCode, QuorumWipe.WarningCode, Warning.NotCaughtUp, "run.not-drained", "disk.full",
+        Warning.HistoryLost,
         "consensus.no-leader", "faults.no-quorum", "memory.killed", "memory.does-not-fit", "storage.stalled", "storage.disk-below-load",
         "node.apply-below-load", "crypto.more-than-cores", "crypto.more-than-validator-cores", "faults.gateway-lost",
         QueryWords.WarningCode,

@@ -16,7 +16,7 @@ namespace Aurigraph.Reports.Text;
 /// <param name="Sentence">The main finding.</param>
 /// <param name="Beneath">Details: thresholds with the exit code, and the resource that saturates next.</param>
 /// <param name="Holds">Whether the system sustained the load: no violation, no killed container, all thresholds met, no ceiling
-/// exceeded, and the run complete.</param>
+/// exceeded, no history lost, and the run complete.</param>
 public sealed record Verdict(string Sentence, string Beneath, bool Holds)
 {
     /// <summary>Derives the verdict from a result with evaluated thresholds.</summary>
@@ -31,12 +31,16 @@ public sealed record Verdict(string Sentence, string Beneath, bool Holds)
         string sentence = RunJudgement.IsUnmeasured(result, experiment)
             ? "The run was interrupted before anything could be measured."
             : Cut(result) + Plan(result, experiment) + ScaleModelText.Lead(result.Slowdown) + Main(result, system, experiment, objection)
-                + Retries(result.Throughput) + Standstill(result, experiment) + CatchUp.Sentence(result) + UnusedRegions(experiment);
+                + History(result) + Retries(result.Throughput) + Standstill(result, experiment) + CatchUp.Sentence(result)
+                + UnusedRegions(experiment);
         string[] details =
             [Cause(result), Thresholds(result), Unchecked(result, experiment), Undecided(result), Omitted(result), Next(result)];
         string beneath = string.Join(' ', details.Where(s => s.Length > 0));
-        return new Verdict(NamedApplication.After(sentence, experiment), beneath, RunJudgement.Holds(result) && objection is null);
+        bool holds = RunJudgement.Holds(result) && objection is null && result.LostHistory is null;
+        return new Verdict(NamedApplication.After(sentence, experiment), beneath, holds);
     }
+
+    private static string History(RunResult result) => result.LostHistory is { } lost ? $" History was lost: {lost.Clause}." : "";
 
     /// <summary>Such a run would otherwise pass for a test of long distances.</summary>
     private static string UnusedRegions(ExperimentDefinition experiment)
@@ -128,7 +132,7 @@ public sealed record Verdict(string Sentence, string Beneath, bool Holds)
             : RunJudgement.CommittedLess(t)
             ? $" (less than the {NumberFormat.Short(t.OfferedTps)} offered, because some became final after the window)"
             : "";
-        string carried = $"{NumberFormat.Short(t.CommittedTps)} TPS{edge} and {Losses(t)}";
+        string carried = $"{NumberFormat.Short(t.CommittedTps)} TPS{edge} and {Losses(t, result.LostHistory)}";
         string finding = objection is null ? $"{system} sustained {carried}" : $"{system} committed {carried}, but {objection}";
         return $"{finding}. 95 % of the transactions were final within {Bound.Of(result.Finality, "p95")}."
             + $"{Failures(t)}{Resent(t, experiment)}{NotFinal(result)}";
@@ -161,7 +165,8 @@ public sealed record Verdict(string Sentence, string Beneath, bool Holds)
             ? $", because no quorum followed a leader for {NumberFormat.Seconds(result.Consensus.LeaderlessMs / 1e3)}"
             : $", because {LossCause.Of(result, experiment)}";
 
-    private static string Losses(Throughput t) => t.Lost > 0 ? $"lost {NumberFormat.Plural(t.Lost, "transaction")}"
+    private static string Losses(Throughput t, LostHistory? history) => t.Lost > 0 ? $"lost {NumberFormat.Plural(t.Lost, "transaction")}"
+        : history is not null ? "lost a part of its history"
         : t.Abandoned > 0 ? "lost nothing that was acknowledged" : "lost nothing";
 
     private static string Failures(Throughput t) =>

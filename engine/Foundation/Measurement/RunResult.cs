@@ -186,6 +186,9 @@ public sealed record RunResult
     /// <summary>The nodes that did not catch up; null if all did.</summary>
     public StrandedNodes? Stranded { get; init; }
 
+    /// <summary>The committed entries that no archive and no validator has; null if there are none, or no archives.</summary>
+    public LostHistory? LostHistory { get; init; }
+
     /// <summary>Why the run went wrong, and what to change; null if nothing went wrong, and for the runs within a study.</summary>
     public Diagnosis? Diagnosis { get; init; }
 
@@ -525,6 +528,9 @@ public sealed record Warning(string Code, string Text)
 
     /// <summary>Code of the warning that names nodes which did not catch up. The first screen always shows it.</summary>
     public const string NotCaughtUp = "run.not-caught-up";
+
+    /// <summary>Committed entries are in no archive and on no validator.</summary>
+    public const string HistoryLost = "run.history-lost";
 
     /// <summary>Code of the warning that business or slim nodes apply the log much later than the validators.</summary>
     public const string NodesBehind = "run.nodes-behind";

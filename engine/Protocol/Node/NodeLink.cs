@@ -38,6 +38,9 @@ internal sealed class NodeLink(NodeSettings settings, INetworkPort network) : IN
     /// <summary>The versions that all nodes have agreed on; null if the node has no data folder.</summary>
     public Agreement.NetworkAgreement? Agreement { get; set; }
 
+    /// <summary>Fills the gaps of the archive; null if the node keeps none with bodies, or has no data folder.</summary>
+    public Archives.GapFilling? Gaps { get; set; }
+
     /// <summary>Admits transactions; nobody if the node does not admit any.</summary>
     public IActorRef Admission { get; set; } = ActorRefs.Nobody;
 
@@ -168,7 +171,7 @@ internal sealed class NodeLink(NodeSettings settings, INetworkPort network) : IN
             case SnapshotChunk or StreamSubscribe or StreamCredit:
                 (Replica.IsNobody() ? StreamSubscriber : Replica).Tell(received);
                 break;
-            case SnapshotProgress:
+            case SnapshotProgress or ArchiveRequest:
                 Replica.Tell(received);
                 break;
             case DiskGenerationNotice or FoundingNotice:
@@ -208,6 +211,7 @@ internal sealed class NodeLink(NodeSettings settings, INetworkPort network) : IN
             && (from == origin || _validators.Contains(from)),
         StreamSubscribe or StreamCredit => (settings.IsValidator ? _subscribers : settings.Children).Contains(from),
         StreamBatch or StreamRefused => (from == settings.Parent && !from.IsNone) || _validators.Contains(from),
+        ArchiveRequest => settings.IsValidator && settings.Archives.Contains(from),
         SnapshotProgress => _subscribers.Contains(from) || _validators.Contains(from),
         _ => _validators.Contains(from),
     };

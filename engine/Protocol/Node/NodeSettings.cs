@@ -37,6 +37,9 @@ public sealed record NodeSettings
     /// <summary>Those of <see cref="Subscribers"/> that have no parent; by default all.</summary>
     public NodeList DirectSubscribers { get => field ?? Subscribers; init; }
 
+    /// <summary>The slim nodes that keep an archive with bodies. Validators keep entries for them, also before they have started.</summary>
+    public NodeList Archives { get; init; } = [];
+
     /// <summary>The observer that relays the committed stream to this node; none if a validator sends it.</summary>
     public NodeId Parent { get; init; }
 

@@ -37,7 +37,7 @@ public sealed class PeerProtocols : INetworkReceiver, INodeProbe
         if (peers.Archive is { } archive)
         {
             var lanes = new ArchiveLanes(peers.Lanes, ports.Network);
-            _filling = new GapFilling(settings, archive, lanes, ports.Clock, peers.Log);
+            link.Gaps = _filling = new GapFilling(settings, archive, lanes, ports.Clock, peers.Log, _probe);
             _supply = new ArchiveSupply(settings, archive, lanes, ports.Clock, peers.Log);
         }
         if (settings.Application is { } own)
@@ -89,11 +89,11 @@ public sealed class PeerProtocols : INetworkReceiver, INodeProbe
     {
         Position.Receive(from, message);
         Readiness.Receive(from, message);
-        if (message is ArchiveRequest request && from.Role == NodeRole.Slim)
-            _supply?.Take(from, request);
+        if (message is ArchiveRequest request && from.Role == NodeRole.Slim && _supply is not null)
+            _supply.Take(from, request);
         else if (message is ArchivePart part)
             _filling?.Take(from, part);
-        else if (message is not (ArchiveRequest or CommitQuery or CommitReport))
+        else if (message is not (CommitQuery or CommitReport))
             _actors.Receive(from, message, trafficClass);
     }
 

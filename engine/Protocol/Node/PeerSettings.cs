@@ -8,9 +8,6 @@ public sealed record PeerSettings
     /// <summary>All nodes of the scenario, including this one.</summary>
     public IReadOnlyList<NodeId> Nodes { get; init; } = [];
 
-    /// <summary>The slim nodes that keep an archive with bodies.</summary>
-    public IReadOnlyList<NodeId> Archives { get; init; } = [];
-
     /// <summary>The role of the nodes that admit transactions.</summary>
     public NodeRole Admitting { get; init; } = NodeRole.Business;
 

@@ -21,6 +21,9 @@ public sealed class BodyReportingLog(ILogStore store, NodeId node, INodeProbe pr
     /// <inheritdoc/>
     public long FreeBytes => store.FreeBytes;
 
+    /// <inheritdoc/>
+    public IUnarchivedLog? Unarchived => store.Unarchived;
+
     /// <summary>Tells a probe of the bodies that a start has found. A kill between a sync and its report leaves bodies that the probe does
     /// not know, with or without their entries.</summary>
     /// <param name="storage">The stores, just opened.</param>

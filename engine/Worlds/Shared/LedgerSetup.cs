@@ -98,8 +98,6 @@ public static class LedgerSetup
     private static PeerSettings PeersOf(ExperimentDefinition experiment) => new()
     {
         Nodes = [.. experiment.Deployment.AllNodes],
-        Archives =
-            [.. experiment.Deployment.Nodes(NodeRole.Slim).Where(n => experiment.Deployment.ContainerOf(n).Follow == StreamContent.Full)],
         Admitting = experiment.Workload.SubmitTo,
         NewestVersion = experiment.Live.ProtocolVersion ?? PeerVersions.Newest,
     };

@@ -23,6 +23,7 @@ public sealed class NodeSettingsBuilder
     private readonly ByteCount _observerWindow;
     private readonly ByteCount _batchBytes;
     private readonly Func<NodeId, ByteCount> _snapshotWindowOf;
+    private readonly NodeList _archives;
     private readonly FrameLimits _frames;
     private readonly NodeConstants _constants;
 
@@ -46,6 +47,7 @@ public sealed class NodeSettingsBuilder
         _parents = edges.ToDictionary(e => e.Child, e => e.Parent);
         _children = edges.ToLookup(e => e.Parent, e => e.Child);
         _direct = [.. _subscribers.Where(s => !_parents.ContainsKey(s))];
+        _archives = [.. deployment.Containers.Where(DiskFootprint.Archives).SelectMany(c => c.Nodes).Order()];
         _window = LoadWindows.OfBodies(experiment);
         _observerWindow = LoadWindows.OfObservers(experiment);
         _batchBytes = ByteCount.Min(ProcessBudget.BatchBytes(experiment), FrameLimits.BatchMax);
@@ -70,6 +72,7 @@ public sealed class NodeSettingsBuilder
         Origins = _origins,
         Subscribers = _subscribers,
         DirectSubscribers = _direct,
+        Archives = _archives,
         Parent = _parents.GetValueOrDefault(container.Nodes[index]),
         Children = [.. _children[container.Nodes[index]]],
         Slowdown = _experiment.Live.Slowdown,

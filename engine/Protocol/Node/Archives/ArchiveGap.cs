@@ -4,12 +4,12 @@ namespace Aurigraph.Node.Archives;
 /// <param name="First">The first index that may be missing.</param>
 /// <param name="Last">The last one. Entries without a batch or an operation are not archived, so not all in between are missing.</param>
 /// <param name="HashBefore">The ledger's hash before the first; null beside an entry without a link.</param>
-/// <param name="HashAfter">The ledger's hash after the last; null beside an entry without a link. Such a gap cannot be filled.</param>
+/// <param name="HashAfter">The ledger's hash after the last; null beside an entry without a link. Only validators can fill such a gap.</param>
 public sealed record ArchiveGap(long First, long Last, ulong? HashBefore, ulong? HashAfter)
 {
     /// <summary>What becomes of a gap, for messages.</summary>
     public const string Filling =
-        "A running node fills a gap from the archive of another slim node. If no other archive has the entries, the gap stays";
+        "A running node fills a gap from other slim nodes and from validators. If none of them has the entries, the gap stays";
 
     /// <summary>Gaps that a message names one by one.</summary>
     private const int NamedMax = 10;

@@ -14,7 +14,7 @@ internal sealed class ArchiveLanes(IPeerLanes lanes, INetworkPort network)
     private static readonly Duration Patience = Duration.FromSeconds(2);
 
     /// <summary>Tries to send a message, which may still be lost.</summary>
-    /// <param name="peer">Another slim node.</param>
+    /// <param name="peer">Another node.</param>
     /// <param name="message">The message.</param>
     /// <param name="waited">The time since the first attempt.</param>
     /// <returns>False if the peer is away or too old, or its lane is full. Null if the caller should try again.</returns>

@@ -5,7 +5,7 @@ using Aurigraph.Units;
 namespace Aurigraph.Node.Archives;
 
 /// <summary>Answers other slim nodes from this node's archive: one request at a time, and at a bounded rate for all of them together.
-/// Validators take no part, so it costs the quorum nothing.</summary>
+/// Slim nodes are asked before validators, because this costs the quorum nothing.</summary>
 /// <param name="settings">The settings of the node.</param>
 /// <param name="archive">Its archive.</param>
 /// <param name="lanes">The lanes to the other slim nodes.</param>
@@ -15,7 +15,7 @@ internal sealed class ArchiveSupply(NodeSettings settings, IArchiveContent archi
     : IChore
 {
     /// <summary>A part has at most this many bytes, unless its only entry is larger.</summary>
-    private const long PartBytes = 512_000;
+    internal const long PartBytes = 512_000;
 
     /// <summary>A guess at what a disk and a link can spare beside the committed stream.</summary>
     private const double BytesPerSecond = 16_000_000;

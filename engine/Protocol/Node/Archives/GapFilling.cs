@@ -1,19 +1,22 @@
+using System.Collections.Immutable;
+using Aurigraph.Node.Events;
 using Aurigraph.Node.Ports;
 using Aurigraph.Node.Wire;
 using Aurigraph.Units;
 
 namespace Aurigraph.Node.Archives;
 
-/// <summary>Fills the gaps of this node's archive from other slim nodes. In a round it asks each of them for each gap. One part is under
-/// way at a time, and the next is asked for when it is durable. The archive alone says what is missing, so a restart loses
-/// nothing.</summary>
+/// <summary>Fills the gaps of this node's archive from other slim nodes, and then from validators. In a round it asks each of them for each
+/// gap. One part is under way at a time, and the next is asked for when it is durable. The archive alone says what is missing, so a restart
+/// loses nothing.</summary>
 /// <param name="settings">The settings of the node.</param>
 /// <param name="archive">Its archive.</param>
-/// <param name="lanes">The lanes to the other slim nodes.</param>
+/// <param name="lanes">The lanes to the other nodes.</param>
 /// <param name="clock">Its clock.</param>
 /// <param name="log">Its log.</param>
-internal sealed class GapFilling(NodeSettings settings, IArchiveContent archive, ArchiveLanes lanes, IClock clock, IOperatorLog log)
-    : IChore
+/// <param name="probe">Learns what is filled in.</param>
+internal sealed class GapFilling(
+    NodeSettings settings, IArchiveContent archive, ArchiveLanes lanes, IClock clock, IOperatorLog log, INodeProbe probe) : IChore
 {
     private static readonly Duration LookInterval = Duration.FromMilliseconds(500);
     private static readonly Duration Patience = Duration.FromSeconds(10);
@@ -25,13 +28,21 @@ internal sealed class GapFilling(NodeSettings settings, IArchiveContent archive,
 
     // Each node begins with the next one, so that not all ask the same.
     private readonly NodeId[] _peers =
-        [.. settings.Peers.Archives.Where(n => n != settings.Self).OrderBy(n => n.Key < settings.Self.Key).ThenBy(n => n.Key)];
+    [
+        .. settings.Archives.Where(n => n != settings.Self).OrderBy(n => n.Key < settings.Self.Key).ThenBy(n => n.Key),
+        .. settings.Validators,
+    ];
 
     // What is left of the current round.
     private readonly Queue<NodeId> _peersLeft = new();
     private readonly Queue<Fetch> _gapsLeft = new();
 
     private readonly Dictionary<NodeId, string> _lastFaults = [];
+
+    // The validators that have said that they have nothing of a gap.
+    [KeptAtRest]
+    private volatile ImmutableHashSet<(NodeId Validator, ArchiveGap Gap)> _useless = [];
+
     private volatile Fetch? _fetch;
     private IReadOnlyList<ArchiveGap> _known = [];
     private Duration _roundInterval;
@@ -47,6 +58,15 @@ internal sealed class GapFilling(NodeSettings settings, IArchiveContent archive,
             return;
         fetch.Answer = part;
         Due?.Invoke();
+    }
+
+    /// <summary>The first missing entry that a validator may have, and must keep; null if there is none. Thread-safe.</summary>
+    public LogIndex? FirstWantedFrom(NodeId validator)
+    {
+        // Beside entries without links, the rest of a gap that is being filled may not look like one.
+        long? fetched = _fetch is { Filled: > 0 } fetch ? fetch.Gap.First : null;
+        long? open = archive.FindGaps().FirstOrDefault(gap => !_useless.Contains((validator, gap)))?.First;
+        return new[] { fetched, open }.Min() is { } first ? new LogIndex(first) : null;
     }
 
     /// <inheritdoc/>
@@ -70,6 +90,7 @@ internal sealed class GapFilling(NodeSettings settings, IArchiveContent archive,
         if (!gaps.SequenceEqual(_known))
         {
             Report(gaps);
+            _useless = [.. _useless.Where(known => gaps.Contains(known.Gap))];
             (_known, _roundInterval, _roundAt) = (gaps, LookInterval, clock.Now);
         }
         if (gaps.Count == 0 || clock.Now < _roundAt)
@@ -84,18 +105,22 @@ internal sealed class GapFilling(NodeSettings settings, IArchiveContent archive,
         if (gaps.Count == 0)
             log.Inform("the archive is whole again");
         else
-            log.Warn($"{ArchiveGap.Describe(gaps)}. {(_peers.Length > 0 ? ArchiveGap.Filling : "No other slim node keeps an archive")}");
+            log.Warn($"{ArchiveGap.Describe(gaps)}. {ArchiveGap.Filling}");
     }
 
     private Fetch? NextFetch()
     {
         while (_gapsLeft.Count == 0 && _peersLeft.TryDequeue(out NodeId peer))
         {
-            foreach (ArchiveGap gap in archive.FindGaps().Where(g => g.HashAfter is not null))
+            foreach (ArchiveGap gap in archive.FindGaps().Where(gap => MayFill(peer, gap)))
                 _gapsLeft.Enqueue(new Fetch(peer, gap));
         }
         return _gapsLeft.TryDequeue(out Fetch? next) ? next : null;
     }
+
+    /// <summary>Another archive proves by the hash at the end of the gap that it has the same history.</summary>
+    private bool MayFill(NodeId peer, ArchiveGap gap) =>
+        peer.Role == NodeRole.Validator ? !_useless.Contains((peer, gap)) : gap.HashAfter is not null;
 
     /// <summary>Takes the next step with a gap. Returns how long to wait; null if another step can follow at once.</summary>
     private Duration? Continue(Fetch fetch)
@@ -108,11 +133,15 @@ internal sealed class GapFilling(NodeSettings settings, IArchiveContent archive,
             return Ask(fetch);
         if (fetch.Answer is not { } part || !part.Request.IsLike(fetch.Request))
             return clock.Now - askedAt < _patience ? askedAt + _patience - clock.Now : End(fetch, hasAnswered: false);
+        if (part is { Entries: [], IsLast: true } && fetch.Filled == 0)
+            _useless = _useless.Add((fetch.Peer, fetch.Gap));
         if (part.Entries.Count == 0 || !IsSound(fetch, part))
             return End(fetch, hasAnswered: true);
         fetch.OnPart(part);
         archive.Fill(part, () =>
         {
+            probe.On(new GapFilled(settings.Self, part.SkipsEntries ? part.Entries[0].Index : part.Request.First,
+                part.IsLast ? part.Request.Last : part.Entries[^1].Index));
             fetch.IsStoring = false;
             Due?.Invoke();
         });
@@ -139,7 +168,7 @@ internal sealed class GapFilling(NodeSettings settings, IArchiveContent archive,
 
     private bool IsSound(Fetch fetch, ArchivePart part)
     {
-        if (PartCheck.FaultOf(part, fetch.HashBefore) is not { } fault)
+        if (PartCheck.FaultOf(part, fetch.HashBefore, fetch.Gap.HashAfter is not null) is not { } fault)
             return true;
         if (fault != _lastFaults.GetValueOrDefault(fetch.Peer))
             log.Warn($"does not archive what {fetch.Peer} sent for a gap: {fault}");
@@ -147,10 +176,10 @@ internal sealed class GapFilling(NodeSettings settings, IArchiveContent archive,
         return false;
     }
 
-    /// <summary>The taking of one gap from one peer. Other threads use only the volatile fields.</summary>
+    /// <summary>The taking of one gap from one peer. Other threads change only the volatile fields.</summary>
     private sealed class Fetch(NodeId peer, ArchiveGap gap)
     {
-        public volatile ArchiveRequest Request = new(new LogIndex(gap.First), new LogIndex(gap.Last), gap.HashAfter!.Value);
+        public volatile ArchiveRequest Request = new(new LogIndex(gap.First), new LogIndex(gap.Last), gap.HashAfter ?? 0);
         public volatile ArchivePart? Answer;
         public volatile bool IsStoring;
 

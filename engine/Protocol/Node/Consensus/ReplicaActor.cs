@@ -1,4 +1,5 @@
 using Akka.Actor;
+using Aurigraph.Node.Archives;
 using Aurigraph.Node.Events;
 using Aurigraph.Node.Ledger;
 using Aurigraph.Node.Operations;
@@ -30,6 +31,7 @@ internal sealed class ReplicaActor : UntypedActor, ICoreEnvironment
     private readonly OrderingShell _shell;
     private readonly ClientOperations _operations;
     private readonly ReplicaLog _log;
+    private readonly HistorySupply? _supply;
     private readonly StateTransfer _states;
     private readonly FinalityNotices _finality;
     private readonly StreamPublisher _stream;
@@ -56,9 +58,11 @@ internal sealed class ReplicaActor : UntypedActor, ICoreEnvironment
     public ReplicaActor(NodeSettings settings, NodePorts ports, NodeLink link)
     {
         (_settings, _ports, _link) = (settings, ports, link);
-        _ledger = new LedgerApplier(settings, ports, Self, link.Agreement) { Progress = link.Progress };
         RecoveredLog recovered = ports.Log.Recover();
         LedgerState state = ports.State.Recover() ?? LedgerState.Empty;
+        HistoryKeeper? history = HistoryKeeper.Of(settings, ports, state);
+        NodePorts ofLedger = history is null ? ports : ports with { Probe = history.Hashes };
+        _ledger = new LedgerApplier(settings, ofLedger, Self, link.Agreement) { Progress = link.Progress };
         RestoredState restored = recovered.State ?? RestoredState.None;
         _core = settings.Replica.Protocol.Start(
             settings.OptionsOfCore(ports.Generator), restored with { State = state.Mark(settings.Configuration) });
@@ -72,11 +76,12 @@ internal sealed class ReplicaActor : UntypedActor, ICoreEnvironment
         _members = new MembershipPlanner(rules, _core, settings.DiskGeneration.Founders!.Count == 0, ProcessOutput);
         _shell = new OrderingShell(settings, ports, link, _core, _ordering, _members, _recent, Context);
         _operations = new ClientOperations(settings.Self, _core, ports.Clients, settings.Slowdown);
-        _log = new ReplicaLog(settings, ports, _core, _ordering, Self, _driver.Complete);
+        _log = new ReplicaLog(settings, ports, _core, _ordering, Self, _driver.Complete) { History = history };
+        _supply = history is null ? null : new HistorySupply(settings, link, _core, history);
         _applyGate = new ApplyGate(_ordering, _ledger);
         _states = new StateTransfer(settings, ports, link, _core, Context, _ledger);
         _finality = new FinalityNotices(settings.Self, _core, link);
-        _stream = new StreamPublisher(settings, ports, link, _core, Context, state.Applied, _states, _recent);
+        _stream = new StreamPublisher(settings, ports, link, _core, Context, state.Applied, _states, _recent) { History = history };
         _checkTimer = new ActorTimer(Context, CheckTimeouts);
         _gathering = new ActorTimer(Context, () => { });
         _endOfInbox = new Continuation(() => _isEndQueued = false);
@@ -198,6 +203,8 @@ internal sealed class ReplicaActor : UntypedActor, ICoreEnvironment
     {
         if (message is ConsensusMessage consensus)
             OnConsensus(consensus.Message, consensus.DiskGeneration);
+        else if (message is ArchiveRequest request)
+            _supply?.Receive(from, request);
         else if (!_shell.Receive(from, message) && !_states.Receive(from, message) && !_stream.Receive(from, message))
             Unhandled(message);
     }

@@ -1,4 +1,5 @@
 using Akka.Actor;
+using Aurigraph.Node.Archives;
 using Aurigraph.Node.Events;
 using Aurigraph.Node.Ledger;
 using Aurigraph.Node.Ports;
@@ -44,6 +45,9 @@ internal sealed class ReplicaLog
         _end = core.LastIndex;
     }
 
+    /// <summary>Keeps compacted entries for archives; null in a network without any.</summary>
+    public HistoryKeeper? History { get; init; }
+
     /// <summary>Takes up and reports what the disk held at the start. Call this once, before any write.</summary>
     /// <param name="restored">The log on disk.</param>
     /// <param name="state">The state on disk. If it is ahead of the log, it replaces the log.</param>
@@ -55,6 +59,7 @@ internal sealed class ReplicaLog
             _ports.Probe.On(new LogReplaced(_settings.Self, state.Applied, state.Term));
         for (LogIndex i = _core.FirstIndex; i <= _core.LastIndex; i = i.Next)
             _memory.Take(_core.Entry(i));
+        CheckUnarchived();
     }
 
     /// <summary>Reports entries that the log gained, and first the truncation if they replace others.</summary>
@@ -109,6 +114,7 @@ internal sealed class ReplicaLog
         _checkpoint = stored;
         if (!_ports.State.IsDurable || _held is not null || _compaction.UpTo(stored, claims, () => _ports.Log.FreeBytes) is not { } upTo)
             return;
+        History?.BeforeCompaction(_core.FirstIndex, upTo);
         _ports.Log.Compact(new SnapshotMark(upTo, _core.TermAt(upTo), _core.Configuration));
         _core.Compact(upTo);
         _memory.CompactTo(upTo);
@@ -120,6 +126,7 @@ internal sealed class ReplicaLog
     {
         if (_compaction.HoldsBack)
             Compact(_checkpoint, claims);
+        CheckUnarchived();
     }
 
     /// <summary>A write is durable. It comes back to the validator's actor as its own completion.</summary>
@@ -132,6 +139,14 @@ internal sealed class ReplicaLog
         if (write.Entries.Count > 0)
             _ports.Probe.On(new Durable(_settings.Self, write.Entries));
         _stored(write);
+    }
+
+    private void CheckUnarchived()
+    {
+        if (History is not null)
+            History.Check();
+        else if (_ports.Log.Unarchived is { Extent: { IsEmpty: false } kept } store)
+            store.Release(kept.Last, bytes: 0); // The scenario no longer has an archive.
     }
 
     private void Append(LogWrite write) => _ports.Log.Append(write.OfCore, _self, write, Array.ConvertAll(write.Bodies, held => held.Body));

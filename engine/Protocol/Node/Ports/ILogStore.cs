@@ -15,6 +15,9 @@ public interface ILogStore
     /// <summary>Free room on the disk of this log, in bytes; <see cref="long.MaxValue"/> if it never fills.</summary>
     long FreeBytes => long.MaxValue;
 
+    /// <summary>Keeps compacted entries for archives; null if this store cannot.</summary>
+    IUnarchivedLog? Unarchived => null;
+
     /// <summary>Replaces <see cref="DiskGeneration"/> with another disk generation or with newly learned founders. Sends
     /// <paramref name="completion"/> to <paramref name="replyTo"/> once it is durable.</summary>
     void SaveDiskGeneration(DiskGeneration diskGeneration, IActorRef replyTo, object completion);

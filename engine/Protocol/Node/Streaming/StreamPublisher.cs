@@ -1,4 +1,5 @@
 using Akka.Actor;
+using Aurigraph.Node.Archives;
 using Aurigraph.Node.Consensus;
 using Aurigraph.Node.Ledger;
 using Aurigraph.Node.Ports;
@@ -28,6 +29,9 @@ internal sealed class StreamPublisher(
     private ActorTimer? _usualTimer;
     private ActorTimer? _observerTimer;
     private ActorTimer? _deliveryTimer;
+
+    /// <summary>Has the compacted entries that no archive has confirmed; null in a network without archives.</summary>
+    public HistoryKeeper? History { get; init; }
 
     private bool LeadsOthers => core.IsLeading && settings.Validators.Count > 1;
 
@@ -200,8 +204,10 @@ internal sealed class StreamPublisher(
             return;
         if (subscriber.Next < core.FirstIndex)
         {
-            // The log no longer has the entries. A subscriber that is there gets a snapshot, and then subscribes again.
-            if (!subscriber.WasSentState && !IsSilent(subscriber) && !MayBeLeaving(subscriber))
+            // The log no longer has the entries. Unless they are kept, a subscriber that is there gets a snapshot, and subscribes again.
+            if (settings.Archives.Contains(subscriber.Node) && !subscriber.HasMetHole && History?.MayHave(subscriber.Next) == true)
+                ReadUnarchived(subscriber, History);
+            else if (!subscriber.WasSentState && !IsSilent(subscriber) && !MayBeLeaving(subscriber))
                 subscriber.WasSentState = states.SendStateTo(subscriber.Node);
             return;
         }
@@ -215,6 +221,27 @@ internal sealed class StreamPublisher(
             }
         }
         while (subscriber.PendingBytes > 0 && Send(subscriber));
+    }
+
+    /// <summary>Reads the next message for an archive from the entries that are kept for it.</summary>
+    private void ReadUnarchived(Subscriber subscriber, HistoryKeeper history)
+    {
+        long part = Math.Min(settings.StreamPartOf(subscriber.Node).Bytes, settings.Frames.StreamBytes);
+        long bytes = Math.Min(part, subscriber.Window.Bytes / CommittedStream.CreditsPerWindow);
+        if (!MayTake(subscriber, bytes))
+            return;
+        subscriber.Reading = true;
+        history.Read(subscriber.Next, history.Last, bytes, link.Replica, read =>
+        {
+            if (_subscribers.GetValueOrDefault(subscriber.Node) != subscriber)
+                return;
+            subscriber.Reading = false;
+            subscriber.HasMetHole = read.Entries is not [var first, ..] || first.Index != subscriber.Next;
+            foreach (LogEntry entry in subscriber.HasMetHole ? [] : read.Entries)
+                subscriber.Add(entry, ports.Clock.Now);
+            if (Send(subscriber))
+                CatchUp(subscriber);
+        });
     }
 
     /// <summary>Fills the next message from the log. Returns the bodies that must be read for it.</summary>

@@ -1,4 +1,5 @@
 using Akka.Actor;
+using Aurigraph.Node.Archives;
 using Aurigraph.Node.Dissemination;
 using Aurigraph.Node.Events;
 using Aurigraph.Node.Ledger;
@@ -21,6 +22,7 @@ internal sealed class StreamSubscriberActor : UntypedActor
     private readonly Subscription _subscription;
     private readonly LedgerApplier _ledger;
     private readonly StreamRelay? _relay;
+    private readonly ArchiveConfirmations? _confirmations;
     private readonly Queue<StreamPart> _incoming = new();
 
     // What was received and is not yet applied or archived. Its limit is what one credit frees.
@@ -45,6 +47,8 @@ internal sealed class StreamSubscriberActor : UntypedActor
         _subscription = new Subscription(settings, ports.Clock, link, _applied);
         _ledger = new LedgerApplier(settings, ports, Self, link.Agreement) { Progress = link.Progress };
         _relay = settings.Children.Count > 0 ? new StreamRelay(settings, ports, link, _applied) : null;
+        if (settings.Archives.Contains(settings.Self) && ports.State.IsDurable)
+            _confirmations = new ArchiveConfirmations(settings, ports.Clock, link, _applied);
         _snapshot = new SnapshotReceiver(
             new IncomingSnapshot(settings.Accounts, settings.KeepsAccounts ? ports.State.Staging : new NoAccounts(), ports.State.Records),
             settings.Executes ? ports.State : null, link, Self)
@@ -87,6 +91,7 @@ internal sealed class StreamSubscriberActor : UntypedActor
                 break;
             case Archived { Part: var part }:
                 _archiveWrites--;
+                _confirmations?.OnArchived(part.Last);
                 _subscription.OnProgress();
                 Complete(part.Last, part.Bytes, part.Release());
                 break;
@@ -106,8 +111,10 @@ internal sealed class StreamSubscriberActor : UntypedActor
             case Drained:
                 _relay?.ServeAll();
                 break;
-            case StateDurable:
-                break; // There is no log to compact.
+            case StateDurable durable:
+                _confirmations?.OnCheckpoint(durable.Applied);
+                Confirm();
+                break;
             default:
                 if (!_ledger.Receive(message))
                     Unhandled(message);
@@ -284,6 +291,7 @@ internal sealed class StreamSubscriberActor : UntypedActor
         Release(restored.Dropped.Sum(BodyBytesOf));
         _applied = _subscription.Received = _completed = restored.State.Applied;
         _uncreditedBytes = 0;
+        _confirmations?.OnSnapshot(_applied);
         _relay?.Skip(_applied);
         _subscription.Subscribe();
     }
@@ -350,12 +358,20 @@ internal sealed class StreamSubscriberActor : UntypedActor
             SendCredit();
         _hasPassedOnCredit = false;
         _snapshot.Check(_applied);
+        Confirm();
         // Only the validator that sent the snapshot keeps the entries after it, so the node stays with it however long restoring takes.
         if (!_restoring)
             CheckPublisher();
         if (_subscription.IsFed)
             _relay?.KeepAlive(_subscription.Confirmed);
         _checkTimer.Set(CommittedStream.CheckInterval * _settings.Slowdown);
+    }
+
+    /// <summary>A parent has the entries before its children do, and confirms them. So a tree adds no connections to validators.</summary>
+    private void Confirm()
+    {
+        if (_subscription.Publisher is { IsNone: false, Role: NodeRole.Validator })
+            _confirmations?.SendIfDue();
     }
 
     private void CheckPublisher()

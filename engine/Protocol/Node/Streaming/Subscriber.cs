@@ -16,6 +16,9 @@ internal sealed class Subscriber(NodeId node, StreamSubscribe subscription, long
     /// <summary>The content it asked for.</summary>
     public StreamContent Content { get; } = subscription.Content;
 
+    /// <summary>The bytes that it can hold before it applies them.</summary>
+    public ByteCount Window { get; } = subscription.Window;
+
     /// <summary>The next entry to send.</summary>
     public LogIndex Next { get; private set; } = subscription.After.Next;
 
@@ -34,6 +37,9 @@ internal sealed class Subscriber(NodeId node, StreamSubscribe subscription, long
     /// <summary>Whether a snapshot was started for it. A subscription gets only one: the node subscribes again after it, and also when
     /// none arrives.</summary>
     public bool WasSentState { get; set; }
+
+    /// <summary>Whether the entries that are kept for archives turned out to lack the next one.</summary>
+    public bool HasMetHole { get; set; }
 
     /// <summary>When the last message was sent.</summary>
     public VirtualTime SentAt { get; set; } = now;

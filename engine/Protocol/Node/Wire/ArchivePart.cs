@@ -29,17 +29,20 @@ public sealed class ArchivePart(ArchiveRequest request, IReadOnlyList<LogEntry> 
     /// <summary>Whether the sender lacks entries before these, so that they do not begin where the request does.</summary>
     public bool SkipsEntries { get; init; }
 
-    /// <summary>Whether these entries end the gap.</summary>
+    /// <summary>Whether these entries end the gap. Without entries, a validator says so if it will never have any of the gap.</summary>
     public bool IsLast { get; init; }
 
     /// <inheritdoc/>
-    public override long WireSize { get; } = EmptySize + entries.Sum(e => LinkSize + StreamBatch.BytesOf(e, StreamContent.Full));
+    public override long WireSize { get; } = EmptySize + entries.Sum(BytesOf);
 
     /// <inheritdoc/>
     public override ulong TraceHash => StableHash.Mix(Request.TraceHash, Entries.Count);
 
+    /// <summary>The bytes that an entry with its body and link adds to a part.</summary>
+    public static long BytesOf(LogEntry entry) => LinkSize + StreamBatch.BytesOf(entry, StreamContent.Full);
+
     /// <summary>The state hashes before and after an entry.</summary>
-    /// <param name="IsKnown">False if the release that archived the entry did not store them.</param>
+    /// <param name="IsKnown">False if the sender does not know them.</param>
     /// <param name="Before">The hash before the entry.</param>
     /// <param name="After">The hash after it.</param>
     public readonly record struct Link(bool IsKnown, ulong Before, ulong After);

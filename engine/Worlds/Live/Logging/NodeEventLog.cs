@@ -31,6 +31,9 @@ internal sealed class NodeEventLog(ILogger log, TimeProvider time) : INodeProbe
             case SnapshotLacksRoom:
                 WriteRarely(LogLevel.Warning, nodeEvent, kind: nameof(SnapshotLacksRoom));
                 break;
+            case UnarchivedKept { IsDetail: false } kept:
+                WriteRarely(LogLevel.Warning, nodeEvent, kind: nameof(UnarchivedKept) + (kept.Dropped > 0));
+                break;
             case ProtocolNoted { What: var what }:
                 WriteRarely(LogLevel.Information, nodeEvent, kind: WithoutNumbers(what));
                 break;

@@ -33,6 +33,9 @@ internal sealed class LocalFiles : IFileSystem
     public long FreeBytesOf(string folder) => new DriveInfo(Path.GetFullPath(folder)).AvailableFreeSpace;
 
     /// <inheritdoc/>
+    public long DiskBytesOf(string folder) => new DriveInfo(Path.GetFullPath(folder)).TotalSize;
+
+    /// <inheritdoc/>
     public void RequireAccess(string dataFolder, bool writes) => FolderAccess.Require(dataFolder, writes);
 
     /// <inheritdoc/>

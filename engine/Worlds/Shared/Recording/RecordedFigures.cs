@@ -16,6 +16,8 @@ public sealed class RecordedFigures(Recorder recorder)
         NodeId[] running =
             [.. world.Nodes.Where(n => n.Up).Select(n => n.Id).Where(n => recorder.Members.Counts(n) || recorder.CatchUps.AwaitsState(n))];
         Warning? behind = recorder.CatchUps.Warn(experiment, running);
+        LostHistory? lost = recorder.History.Lost(experiment);
+        Warning? ofHistory = lost is null ? null : new Warning(Warning.HistoryLost, $"History was lost: {lost.Clause}.");
         return new RunResult
         {
             Scenario = experiment.Name,
@@ -42,7 +44,7 @@ public sealed class RecordedFigures(Recorder recorder)
             Storage = world.Storage,
             Health = world.Health,
             Bottleneck = BottleneckOf(experiment, world, window, end),
-            Warnings = behind is null ? world.Warnings : [behind, .. world.Warnings],
+            Warnings = [.. new[] { ofHistory, behind }.OfType<Warning>(), .. world.Warnings],
             Safety = new SafetyFigures(recorder.Checked, [.. recorder.Safety.Violations]),
             LastEvents = recorder.Explanation(end),
             Thresholds = [],
@@ -55,6 +57,7 @@ public sealed class RecordedFigures(Recorder recorder)
             Faults = world.Faults,
             Snapshots = recorder.CatchUps.Snapshots(end),
             Stranded = recorder.CatchUps.Stranded(experiment, running),
+            LostHistory = lost,
             Steadiness = recorder.Transactions.Steadiness.Series(end),
             MemoryShortages = [],
         };

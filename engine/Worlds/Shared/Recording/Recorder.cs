@@ -71,6 +71,9 @@ public sealed class Recorder(IClock clock, RunWindow window, VotingConfiguration
     /// <summary>Finds nodes that do not catch up.</summary>
     public CatchUpRecorder CatchUps => _catchUps ??= new CatchUpRecorder(window, Commits);
 
+    /// <summary>Finds committed entries that no node has any more.</summary>
+    public HistoryRecorder History { get; } = new();
+
     /// <summary>The balances after the latest entry that any node has applied to its accounts; null in a run without accounts.</summary>
     public BalancesChanged? LatestBalances { get; private set; }
 
@@ -128,6 +131,7 @@ public sealed class Recorder(IClock clock, RunWindow window, VotingConfiguration
         if (RecordLoad(nodeEvent, now))
             return;
         Record(nodeEvent, now);
+        History.On(nodeEvent);
         if (_checks)
             (_safety ??= new SafetyProbe(Safety)).On(nodeEvent);
         if (_beforeViolation is null && Safety.IsViolated)

@@ -32,6 +32,9 @@ internal sealed class WatchedLog : ILogStore
     public long FreeBytes => _store.FreeBytes;
 
     /// <inheritdoc/>
+    public IUnarchivedLog? Unarchived => _store.Unarchived;
+
+    /// <inheritdoc/>
     public RecoveredLog Recover() => _store.Recover();
 
     /// <inheritdoc/>

@@ -20,6 +20,9 @@ internal sealed class MemoryDisk
     /// <summary>The free room that it reports, in bytes.</summary>
     public long FreeBytes { get; set; } = long.MaxValue;
 
+    /// <summary>The size that it reports, in bytes.</summary>
+    public long Bytes { get; set; } = long.MaxValue;
+
     /// <summary>A count that grows with the files that were copied, the calls, and the bytes that were read. Its unit is a guess at a
     /// nanosecond of CPU time.</summary>
     public long Work { get; private set; }

@@ -48,6 +48,9 @@ internal sealed class ProcessFiles(MemoryDisk disk, CallFaults faults, TimeProvi
     public long FreeBytesOf(string folder) => disk.FreeBytes;
 
     /// <inheritdoc/>
+    public long DiskBytesOf(string folder) => disk.Bytes;
+
+    /// <inheritdoc/>
     public void RequireAccess(string dataFolder, bool writes)
     {
         // Simulated files have no owners.

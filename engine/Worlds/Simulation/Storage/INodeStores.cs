@@ -19,6 +19,9 @@ internal interface INodeStores
     /// <summary>What the log holds durably, also while the node is down.</summary>
     StoredLog Durable { get; }
 
+    /// <summary>Bytes of the compacted entries that the log keeps for archives, also while the node is down.</summary>
+    long UnarchivedBytes { get; }
+
     /// <summary>Bytes of the committed stream that were given to the archive so far.</summary>
     long ArchivedBytes { get; }
 
@@ -31,8 +34,8 @@ internal interface INodeStores
     /// <summary>Whether the folder has another history than the network.</summary>
     bool IsForeign => false;
 
-    /// <summary>Tells the stores the free room on their disk, in bytes.</summary>
-    void SetFreeBytes(long bytes);
+    /// <summary>Tells the stores the size of their disk and the free room on it.</summary>
+    void SetRoom(long diskBytes, long freeBytes);
 
     /// <summary>Opens the stores for a new incarnation.</summary>
     /// <returns>Why the node cannot start; null if it can.</returns>

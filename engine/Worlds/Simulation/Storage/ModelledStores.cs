@@ -55,13 +55,16 @@ internal sealed class ModelledStores : INodeStores
     public StoredLog Durable => new(_log.Begin, _log.Entries);
 
     /// <inheritdoc/>
+    public long UnarchivedBytes => _log.Extent.Bytes;
+
+    /// <inheritdoc/>
     public long ArchivedBytes => _archive.Bytes;
 
     /// <inheritdoc/>
     public List<DiskRequests> Errors => _log.Errors;
 
     /// <inheritdoc/>
-    public void SetFreeBytes(long bytes) => _log.FreeBytes = bytes;
+    public void SetRoom(long diskBytes, long freeBytes) => (_log.DiskBytes, _log.FreeBytes) = (diskBytes, freeBytes);
 
     /// <inheritdoc/>
     public bool IsDamaged => _log.DamageFound(_self) is not null;

@@ -79,6 +79,9 @@ internal sealed partial class StoresOnFiles : INodeStores
     public StoredLog Durable => _node.IsUp && Log.Recover().State is { } log ? new StoredLog(log.LogBegin, log.Entries) : _lastLog;
 
     /// <inheritdoc/>
+    public long UnarchivedBytes => _storage?.Log.Unarchived!.Extent.Bytes ?? 0;
+
+    /// <inheritdoc/>
     public long ArchivedBytes => _times.ArchivedBytes;
 
     /// <inheritdoc/>
@@ -123,7 +126,7 @@ internal sealed partial class StoresOnFiles : INodeStores
     private ExperimentDefinition Experiment => _world.Experiment;
 
     /// <inheritdoc/>
-    public void SetFreeBytes(long bytes) => _disk.FreeBytes = bytes;
+    public void SetRoom(long diskBytes, long freeBytes) => (_disk.Bytes, _disk.FreeBytes) = (diskBytes, freeBytes);
 
     /// <inheritdoc/>
     public string? Open()

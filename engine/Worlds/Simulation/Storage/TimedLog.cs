@@ -19,6 +19,9 @@ internal sealed class TimedLog(ILogStore store, ModelledTimes times) : ILogStore
     public long FreeBytes => store.FreeBytes;
 
     /// <inheritdoc/>
+    public IUnarchivedLog? Unarchived => store.Unarchived;
+
+    /// <inheritdoc/>
     public void Append(DurableWrite write, IActorRef replyTo, object completion, params BatchBody[] bodies)
     {
         foreach (BatchBody body in bodies)

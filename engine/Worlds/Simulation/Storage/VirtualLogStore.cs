@@ -16,7 +16,7 @@ namespace Aurigraph.Simulation.Storage;
 
 /// <summary>The durable log of one simulated node. It outlives the node's incarnations and holds exactly what the disk has completed: a
 /// write takes effect when its completion fires, so a crash loses the writes in progress.</summary>
-internal sealed class VirtualLogStore(VirtualDisk disk, int node, StoredBodies bodies) : ILogStore, IKernelEvent
+internal sealed partial class VirtualLogStore(VirtualDisk disk, int node, StoredBodies bodies) : ILogStore, IKernelEvent
 {
     private const int RecordHeader = 16;
     private const int StateSize = 24;
@@ -98,6 +98,8 @@ internal sealed class VirtualLogStore(VirtualDisk disk, int node, StoredBodies b
         Begin = null;
         _entries.Clear();
         _checksums.Clear();
+        _unarchived.Clear();
+        Extent = UnarchivedExtent.None;
         bodies.Clear(_self);
     }
 

@@ -38,7 +38,10 @@ internal sealed class DiskKeeper : IKernelEvent
         foreach ((NodeFiles files, SizedDisk[] disks) in _nodes)
             Update(files, disks);
         foreach ((NodeFiles files, SizedDisk[] disks) in _nodes)
-            files.Node.Stores.SetFreeBytes((long)disks.Min(d => d.Size - d.Used));
+        {
+            SizedDisk fullest = disks.MinBy(d => d.Size - d.Used)!;
+            files.Node.Stores.SetRoom(fullest.Size, (long)(fullest.Size - fullest.Used));
+        }
         _kernel.PostAfter(Interval, this);
     }
 

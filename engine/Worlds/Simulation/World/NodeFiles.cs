@@ -15,6 +15,7 @@ internal sealed class NodeFiles(SimulatedWorld world, SimulatedNode node)
     private double _retained;
     private double _dropped;
     private double _logFiles;
+    private long _unarchived;
 
     // What the node had archived when its disk was last emptied.
     private double _wipedArchive;
@@ -69,7 +70,10 @@ internal sealed class NodeFiles(SimulatedWorld world, SimulatedNode node)
             _retained += DiskFootprint.LogBytesPerEntry + (entries[_entries].Payload is BatchPayload batch ? batch.Reference.Bytes : 0);
         if (hasShrunk)
             _dropped = Math.Max(_dropped, written - _retained);
-        double inUse = DiskFootprint.Segments(_dropped, _dropped + _retained);
+        // The files of entries that were kept for archives are deleted, and do not become spares.
+        _logFiles -= Math.Max(0, _unarchived - node.Stores.UnarchivedBytes);
+        _unarchived = node.Stores.UnarchivedBytes;
+        double inUse = DiskFootprint.Segments(_dropped, _dropped + _retained) + _unarchived;
         return _logFiles = Math.Clamp(_logFiles, inUse, inUse + (DiskFootprint.SpareSegments * DiskFootprint.SegmentBytes));
     }
 

@@ -12,7 +12,7 @@ namespace Aurigraph.Storage.Logs;
 
 /// <summary>The durable log of one node in segment files. One thread writes, and syncs once for all queued writes; another thread reads.
 /// Entries are held in memory, bodies are not.</summary>
-internal sealed class DurableLogStore : ILogStore, IDisposable
+internal sealed partial class DurableLogStore : ILogStore, IDisposable
 {
     /// <summary>The header of a record.</summary>
     private const long RecordBytes = 32;
@@ -47,7 +47,8 @@ internal sealed class DurableLogStore : ILogStore, IDisposable
         _writes = new LogWrites(_log, _contents, _gate);
         try
         {
-            _log.RemoveBefore(Math.Min(_contents.FirstNeeded, _log.LastSegment));
+            _unarchived = new UnarchivedFiles(folder, settings, _contents.Begin is not null, notes);
+            RemoveSegmentsBefore(_contents.FirstNeeded);
         }
         catch
         {
@@ -56,6 +57,7 @@ internal sealed class DurableLogStore : ILogStore, IDisposable
         }
         _writer = folder.Machine.NewWriter(StoreThread.LogWriter, new GroupCommit(folder, Commit, failed, counters, settings.Disk));
         _reader = folder.Machine.NewReader(StoreThread.LogReader, folder, failed, settings.Disk);
+        _unarchivedReader = new(() => folder.Machine.NewReader(StoreThread.UnarchivedReader, folder, failed, settings.Disk));
 
         byte[] ToBase()
         {
@@ -198,6 +200,8 @@ internal sealed class DurableLogStore : ILogStore, IDisposable
     {
         _writer.Dispose();
         _reader.Dispose();
+        if (_unarchivedReader.IsValueCreated)
+            _unarchivedReader.Value.Dispose();
         _log.Dispose();
     }
 
@@ -208,7 +212,7 @@ internal sealed class DurableLogStore : ILogStore, IDisposable
         lock (_gate)
             (needed, _committedTo) = (_contents.FirstNeeded, _log.End);
         if (needed > _log.FirstSegment)
-            _log.RemoveBefore(Math.Min(needed, _log.LastSegment));
+            RemoveSegmentsBefore(needed);
     }
 
     private BatchBody Read(PinnedBody body)

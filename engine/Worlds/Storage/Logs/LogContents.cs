@@ -57,6 +57,13 @@ internal sealed class LogContents : IRecordVisitor
     /// <summary>Finds a stored body; null if there is none.</summary>
     public StoredBody? Find(BatchId id) => _bodies.TryGetValue(id, out StoredBody body) ? body : null;
 
+    /// <summary>Lists up to so many entries from an index on, with the addresses of their bodies.</summary>
+    public IndexedEntry[] Indexed(LogIndex first, int count) =>
+    [
+        .. _entries.Skip((int)Math.Clamp(first - BeginIndex - 1, 0, _entries.Count)).Take(count).Select(stored => new IndexedEntry(
+            stored.Entry, (stored.Reference is { } batch ? Find(batch.Id)?.Address : null) ?? new ContentAddress(stored.Segment, 0, 0, 0))),
+    ];
+
     /// <summary>The payload of the base record that a new segment begins with.</summary>
     public byte[] ToBase()
     {

@@ -26,6 +26,9 @@ public interface IFileSystem
     /// <summary>The free room on the disk of a folder, in bytes.</summary>
     long FreeBytesOf(string folder);
 
+    /// <summary>The size of the disk of a folder, in bytes.</summary>
+    long DiskBytesOf(string folder);
+
     /// <summary>Checks that this process may use a data folder and the node's files in it. What does not exist passes.</summary>
     /// <exception cref="StoreFailedException">An access is denied.</exception>
     void RequireAccess(string dataFolder, bool writes);

@@ -23,4 +23,7 @@ public enum StoreThread
 
     /// <summary>Reads the state for an outgoing snapshot.</summary>
     ImageReader,
+
+    /// <summary>Reads the entries that a log keeps for archives.</summary>
+    UnarchivedReader,
 }

@@ -8,6 +8,9 @@ internal sealed class Segment(long number, string path, IFile file, long capacit
     /// <summary>How the names of segment files end.</summary>
     public const string Extension = ".segment";
 
+    /// <summary>How the name of a segment ends that is no longer part of its log, but has contents that are still needed.</summary>
+    public const string KeptExtension = ".kept";
+
     /// <summary>Its number, from 1.</summary>
     public long Number { get; } = number;
 
@@ -29,6 +32,9 @@ internal sealed class Segment(long number, string path, IFile file, long capacit
 
     /// <summary>The path of a segment in a folder.</summary>
     public static StorePath PathOf(StorePath folder, long number) => folder.Child(NameOf(number));
+
+    /// <summary>The path of a segment that is kept after its removal from the log.</summary>
+    public static StorePath KeptPathOf(StorePath folder, long number) => folder.Child($"{number:D12}{KeptExtension}");
 
     /// <inheritdoc/>
     public void Dispose() => File.Dispose();

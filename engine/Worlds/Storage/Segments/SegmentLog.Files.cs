@@ -199,13 +199,18 @@ internal sealed partial class SegmentLog
 
     /// <summary>Keeps a file for reuse, or deletes it. Records left in a reused file are invalid, since their checksums cover the old
     /// segment number.</summary>
-    private void Recycle(long number, bool isReusable)
+    private void Recycle(long number, bool isReusable, bool isKept)
     {
         // A power loss may undo any unsynced removal and keep a later one, which would look like a lost segment.
         if (_hasUnsyncedRemoval && !_settings.MayLackSegments)
             SyncNames();
         _hasUnsyncedRemoval = true;
         StorePath path = Segment.PathOf(_folder, number);
+        if (isKept)
+        {
+            path.RenameTo(Segment.KeptPathOf(_folder, number));
+            return;
+        }
         if (!isReusable || _spares.Count >= _settings.SpareFiles)
         {
             path.Delete();

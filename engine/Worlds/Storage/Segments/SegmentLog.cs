@@ -137,10 +137,12 @@ internal sealed partial class SegmentLog : IDisposable
 
     /// <summary>Removes the segments before a number, but stops at the first that is pinned. The records that made them superfluous must be
     /// durable.</summary>
-    public void RemoveBefore(long number)
+    /// <param name="number">The first segment that stays in the log.</param>
+    /// <param name="keptFrom">The files from this segment on are only renamed; see <see cref="Segment.KeptExtension"/>.</param>
+    public void RemoveBefore(long number, long keptFrom = long.MaxValue)
     {
         while (TakeFirstBefore(number) is { } first)
-            Recycle(first.Number, first.IsReusable);
+            Recycle(first.Number, first.IsReusable, isKept: first.Number >= keptFrom);
     }
 
     /// <inheritdoc/>

@@ -1,0 +1,53 @@
+using Aurigraph.Node.Ports;
+using Aurigraph.Node.Wire;
+using Aurigraph.Units;
+
+namespace Aurigraph.Node.Archives;
+
+/// <summary>Tells all validators up to where this node's archive needs no more entries from them.</summary>
+/// <param name="settings">The settings of the node.</param>
+/// <param name="clock">Its clock.</param>
+/// <param name="link">Sends, and knows the gaps.</param>
+/// <param name="stored">The index of the checkpoint that the node starts from.</param>
+internal sealed class ArchiveConfirmations(NodeSettings settings, IClock clock, NodeLink link, LogIndex stored)
+{
+    /// <summary>A confirmation may be lost, and a validator forgets it when it restarts.</summary>
+    private static readonly Duration RepeatAfter = Duration.FromSeconds(5);
+
+    private LogIndex _checkpoint = stored;
+    private LogIndex _archived = stored;
+    private LogIndex _sent;
+    private VirtualTime _sentAt = clock.Now;
+
+    // The last entry before the first snapshot, in a world in which gaps are not filled; null if there was none.
+    private LogIndex? _beforeGap;
+
+    /// <summary>The archive has made the entries up to an index durable.</summary>
+    public void OnArchived(LogIndex last) => _archived = LogIndex.Max(_archived, last);
+
+    /// <summary>A checkpoint is durable. After a crash the node asks for what follows it, so it confirms nothing later.</summary>
+    public void OnCheckpoint(LogIndex applied) => _checkpoint = LogIndex.Max(_checkpoint, applied);
+
+    /// <summary>A snapshot has skipped entries.</summary>
+    public void OnSnapshot(LogIndex applied)
+    {
+        _beforeGap ??= _archived;
+        _checkpoint = _archived = applied;
+    }
+
+    /// <summary>Sends confirmations if they are due. A log always keeps <c>consensus.retainedEntries</c>, so one for every half of those
+    /// comes in time.</summary>
+    public void SendIfDue()
+    {
+        var reached = LogIndex.Min(_checkpoint, _archived);
+        int step = Math.Max(1, settings.Replica.RetainedEntries / 2);
+        if (reached - _sent < step && (reached.Value < step || clock.Now - _sentAt < RepeatAfter * settings.Slowdown))
+            return;
+        (_sent, _sentAt) = (reached, clock.Now);
+        foreach (NodeId validator in settings.Validators)
+        {
+            LogIndex? beforeGap = link.Gaps is { } gaps ? gaps.FirstWantedFrom(validator)?.Previous : _beforeGap;
+            link.Send(validator, ArchiveRequest.Confirming(LogIndex.Min(reached, beforeGap ?? reached)), TrafficClass.Control);
+        }
+    }
+}
