@@ -150,6 +150,8 @@ public static class SimulationRun
         OperationFigures? operations = JudgeOperations(world);
         if (isDrained)
             world.Full?.CheckArchives();
+        if (isDrained && world.Experiment.SafetyChecks)
+            world.Recorder.Safety.Note(Ledgers.HistoryAudit.Violation(world));
         if (isDrained && world.Experiment.MustRecover)
             world.Recorder.Safety.Note(RecoveryJudge.Violation(world));
         world.Load.GiveUp();

@@ -20,7 +20,10 @@ public sealed class AlertRulesTests
     public void Thresholds_replace_the_defaults_of_their_figures_and_others_are_named()
     {
         string[] always =
-            ["NoLeader", "NodeDown", "GatewayDown", "ThroughputBehind", "Rejections", "MemoryHigh", "DiskFilling", "DiskAlmostFull"];
+        [
+            "NoLeader", "NodeDown", "GatewayDown", "ThroughputBehind", "Rejections", "MemoryHigh", "DiskFilling", "DiskAlmostFull",
+            "ArchivesBehind", "HistoryAtRisk", "HistoryDropped",
+        ];
         var stated = SampleRollout.Read(WithThresholds);
 
         Assert.Equal([.. always, "FinalitySlow", "CpuHigh", "FrequentElections"], Alerts(SampleRollout.Read(TwoHosts.Text)));
@@ -57,7 +60,7 @@ public sealed class AlertRulesTests
     [Requires("promtool")]
     public Task The_default_alerts_are_silent_in_a_healthy_network_and_fire_in_a_sick_one() => FiresAsync(TwoHosts.Text,
         "NoLeader", "NodeDown", "ThroughputBehind", "Rejections", "MemoryHigh", "FinalitySlow", "CpuHigh", "FrequentElections",
-        "GatewayDown", "DiskFilling", "DiskAlmostFull");
+        "GatewayDown", "DiskFilling", "DiskAlmostFull", "ArchivesBehind", "HistoryAtRisk", "HistoryDropped");
 
     [RequiresTheory("promtool")]
     [InlineData("4500-1x120", "DiskFilling")]
@@ -96,6 +99,10 @@ public sealed class AlertRulesTests
             ("up", ",job=\"haproxy\"", "1+0", "0+0"),
             ("aurigraph_disk_size_bytes", "", "1000+0", "1000+0"),
             ("aurigraph_disk_free_bytes", "", "300+0", "90+-4"),
+            ("aurigraph_unarchived_entries", "", "0+0", "100+100"),
+            ("aurigraph_unarchived_bytes", "", "0+0", "100+40"),
+            ("aurigraph_unarchived_room_bytes", "", "0+0", "500+-40"),
+            ("aurigraph_unarchived_dropped_total", "", "0+0", "0+4"),
             ("aurigraph_consensus_is_leader", "", "1+0", "0+0"),
             ("aurigraph_consensus_elections_total", "", "1+0", "1+1"),
             ("aurigraph_transactions_admitted_total", "", "0+60000", "0+60000"),

@@ -50,6 +50,7 @@ internal sealed class DrawnDeployment
             return;
         foreach ((NodeRole role, Swarm entry) in _entries)
             entry.Sometimes("disk.size", ProcessBudget.Text(DiskNeeded(experiment, ContainerOf(experiment, role))));
+        DrawnArchiveOutage.FitDisk(_entries[NodeRole.Validator], _outline, experiment, ContainerOf(experiment, NodeRole.Validator));
         if (_swarm.Chance("hosts", 0.15) && _entries.Keys.All(role => FitsOneHost(experiment, role)))
             _swarm.Keys.Set("deployment.hosts", _entries.Keys.Select(role => HostOf(experiment, role)).ToList());
     }

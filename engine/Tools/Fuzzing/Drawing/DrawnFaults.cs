@@ -20,7 +20,7 @@ internal sealed class DrawnFaults(Swarm swarm, Outline outline)
         List<string> faults = outline.Has(Feature.Straggler) ? [Straggler()] : outline.Has(Feature.Calm) ? [] :
         [
             .. new DrawnProcedures(swarm, outline).Draw(), .. Storm(), .. Outage(), .. Lag(), .. Flapping(),
-            .. new DrawnDiskFaults(swarm, outline).Draw(), .. LongCut(),
+            .. new DrawnDiskFaults(swarm, outline).Draw(), .. LongCut(), .. DrawnArchiveOutage.Faults(swarm, outline),
         ];
         swarm.Keys.Set("faults", faults);
     }

@@ -23,6 +23,8 @@ internal sealed class Outline
             : !Has(Feature.ValidatorsAdmit) ? "business"
             : IsLive ? "validator" : swarm.Pick("submitTo", "validator", "leader");
         (Validators, Business, Slim) = IsLive ? FewNodes(swarm) : Nodes(swarm);
+        HasArchiveOutage = !IsLive && Has(Feature.Archives) && Has(Feature.ShortLog) && !Has(Feature.SlimNodesAdmit)
+            && !Has(Feature.Calm) && !Has(Feature.Straggler) && swarm.Chance("archives are down", 0.5);
         if (IsLive)
         {
             (TimeoutMs, LoadMs) = (swarm.Pick("timeout", 700, 1_000), 6_000);
@@ -47,6 +49,9 @@ internal sealed class Outline
 
     /// <summary>Whether the scenario has only what live runs support.</summary>
     public bool IsLive { get; }
+
+    /// <summary>Whether all slim nodes are down for longer than the logs of the validators reach back.</summary>
+    public bool HasArchiveOutage { get; }
 
     /// <summary>Whether its application may have records or a set-up.</summary>
     public bool NeedsDatabase { get; }

@@ -47,6 +47,8 @@ internal static class AlertRules
             "More than 1 % of the transactions are rejected.");
         Alert(rules, "MemoryHigh", $"{MemoryShare} >= 0.9", "2m", "warning", "{{ $labels.container }} uses 90 % of its memory or more.");
         Disks(rules);
+        if (experiment.Deployment.Containers.Any(DiskFootprint.Archives))
+            History(rules);
         HashSet<Figure> stated = Thresholds(rules, comments, experiment.Thresholds);
         if (!stated.Contains(Figure.Finality))
             Alert(rules, "FinalitySlow", $"{Quantile("0.95")} > 0.3", "2m", "warning", $"Finality p95 is above 300 ms. {Clocks}");
@@ -65,6 +67,17 @@ internal static class AlertRules
             "At the rate of the last hour, the disk of {{ $labels.container }} is full within 12 hours.");
         Alert(rules, "DiskAlmostFull", FormattableString.Invariant($"{FreeShare} < {DiskFreePercentMin / 100.0}"), "2m", "critical",
             "Less than 10 % of the disk of {{ $labels.container }} is free. Its nodes stop when it is full.");
+    }
+
+    /// <summary>Validators keep a few entries for a moment whenever a confirmation is late, so the first alert waits.</summary>
+    private static void History(List<Rule> rules)
+    {
+        const string Keeps = $"{MetricNames.Unarchived} > 0";
+        Alert(rules, "ArchivesBehind", Keeps, "5m", "warning", "{{ $labels.node }} keeps old entries, because no archive has them.");
+        Alert(rules, "HistoryAtRisk", $"{MetricNames.UnarchivedBytes} > {MetricNames.UnarchivedRoom} and {Keeps}", "30s", "critical",
+            "{{ $labels.node }} has used half of its room for entries that no archive has. Start an archive, or enlarge the disk.");
+        Alert(rules, "HistoryDropped", $"increase({MetricNames.UnarchivedDropped}[1h]) > 0", "0s", "critical",
+            "{{ $labels.node }} has dropped entries that no archive had confirmed, because its disk is down to its reserve.");
     }
 
     /// <summary>Records the share of its limit that each container uses. Nodes do not report limits, so each limit has a rule.</summary>

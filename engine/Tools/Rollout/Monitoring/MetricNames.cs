@@ -59,7 +59,19 @@ public static class MetricNames
     /// <summary>Size of that disk.</summary>
     public const string DiskSize = "aurigraph_disk_size_bytes";
 
-    /// <summary>All metrics.</summary>
+    /// <summary>Compacted entries that a validator keeps because no archive has confirmed them.</summary>
+    public const string Unarchived = "aurigraph_unarchived_entries";
+
+    /// <summary>The disk space that those entries take.</summary>
+    public const string UnarchivedBytes = "aurigraph_unarchived_bytes";
+
+    /// <summary>The further space that they may take.</summary>
+    public const string UnarchivedRoom = "aurigraph_unarchived_room_bytes";
+
+    /// <summary>Such entries that a validator has dropped.</summary>
+    public const string UnarchivedDropped = "aurigraph_unarchived_dropped_total";
+
+    /// <summary>The metrics of the dashboard. Only alerts use the others.</summary>
     public static IReadOnlyList<NodeMetric> All { get; } =
     [
         new(Committed, MetricKind.Counter, null, "Transactions that this node admitted and knows to be final."),

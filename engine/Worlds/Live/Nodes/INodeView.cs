@@ -182,6 +182,12 @@ public sealed record NodeReading
     /// <summary>Bytes written to disk by the stores.</summary>
     public required long WrittenBytes { get; init; }
 
+    /// <summary>What a validator keeps for archives beyond its log; null if it has never kept anything.</summary>
+    public Node.Events.UnarchivedKept? Unarchived { get; init; }
+
+    /// <summary>Entries that a validator has dropped for the reserve of its disk before an archive had confirmed them.</summary>
+    public long DroppedEntries { get; init; }
+
     /// <summary>Number of durable writes.</summary>
     public required long Syncs { get; init; }
 

@@ -26,6 +26,8 @@ internal sealed class NodeMeter : INodeProbe
     private long _final;
     private long _applied;
     private long _repeated;
+    private UnarchivedKept? _unarchived;
+    private long _dropped;
     private LogIndex _appliedIndex;
     private ulong _stateHash = StableHash.Empty;
     private ulong? _balancesHash;
@@ -88,6 +90,10 @@ internal sealed class NodeMeter : INodeProbe
             case SnapshotRestored { State: var state }:
                 OnRestored(state);
                 break;
+            case UnarchivedKept kept:
+                lock (_gate)
+                    (_unarchived, _dropped) = (kept, _dropped + kept.Dropped);
+                break;
             case NodeFailed failed:
                 Broken?.Invoke(failed.Cause);
                 break;
@@ -133,6 +139,8 @@ internal sealed class NodeMeter : INodeProbe
                 SentBytes = new Dictionary<string, long>(),
                 ReceivedBytes = new Dictionary<string, long>(),
                 WrittenBytes = 0,
+                Unarchived = _unarchived,
+                DroppedEntries = _dropped,
                 Syncs = 0,
                 RefusedConnections = new Dictionary<string, long>(),
                 Unreachable = [],

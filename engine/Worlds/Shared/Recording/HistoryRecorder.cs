@@ -15,7 +15,9 @@ public sealed class HistoryRecorder
 
     // The committed entries that no archive stores: a leader's first entry, and changes of members.
     private readonly SortedSet<long> _empty = [];
-    private bool _hasReachedReserve;
+
+    /// <summary>Whether a validator has dropped entries that no archive had confirmed.</summary>
+    public bool HasReachedReserve { get; private set; }
 
     /// <summary>Takes in an event of any node.</summary>
     public void On(NodeEvent nodeEvent)
@@ -56,7 +58,7 @@ public sealed class HistoryRecorder
         foreach (Span had in validators.Concat(archives.Select(Of)).SelectMany(holder => holder.Spans))
             lost = had.TakenFrom(lost);
         lost.RemoveAll(span => Count(span) == 0);
-        return lost.Count == 0 ? null : new LostHistory(lost.Sum(Count), lost[0].First, lost[^1].Last, _hasReachedReserve);
+        return lost.Count == 0 ? null : new LostHistory(lost.Sum(Count), lost[0].First, lost[^1].Last, HasReachedReserve);
     }
 
     private long Count(Span span) =>
@@ -90,7 +92,7 @@ public sealed class HistoryRecorder
                 break;
             case UnarchivedKept kept:
                 Of(kept.Node).KeptFrom = kept.First.Value;
-                _hasReachedReserve |= kept.Dropped > 0;
+                HasReachedReserve |= kept.Dropped > 0;
                 break;
             default:
                 break;

@@ -107,7 +107,8 @@ internal sealed class FullDetail
 
     /// <summary>What protocols and clients have yet to do although nothing is in their way, as clauses.</summary>
     public IEnumerable<string> Backlog => (Client?.Backlog is { } open ? [open] : Enumerable.Empty<string>())
-        .Concat(PeerBacklog.Of(_world)).Concat(Idle.HasRun ? Idle.Backlog.Concat(OwedAtRest).Concat(Idle.OpenFiles) : []);
+        .Concat(PeerBacklog.Of(_world)).Concat(HistoryAudit.Backlog(_world))
+        .Concat(Idle.HasRun ? Idle.Backlog.Concat(OwedAtRest).Concat(Idle.OpenFiles) : []);
 
     /// <summary>Audits the nodes once the run has closed.</summary>
     public IdleAudit Idle { get; }
