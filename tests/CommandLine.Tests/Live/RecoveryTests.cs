@@ -1,3 +1,4 @@
+using System.Globalization;
 using System.Text.Json.Nodes;
 using Aurigraph.Experiment;
 using Aurigraph.Storage.Audits;
@@ -101,6 +102,29 @@ public sealed class RecoveryTests
     }
 
     [Fact]
+    public async Task Archives_are_whole_after_an_outage_that_outlasts_the_logs_and_a_restart_of_all_validators()
+    {
+        await using var network = new OperatedNetwork(6);
+        IReadOnlyList<Container> all = network.Write("a.yaml", Scenario, "consensus.retainedEntries=5");
+        (Container[] others, Container[] archives) = ([.. all.Take(2)], [.. all.Skip(2)]);
+        await StartAsync(network, all, "a.yaml");
+        await network.LoadAsync("a.yaml", others);
+        await network.KillAsync(archives);
+        await network.UntilAsync(async () => await UnarchivedAsync(network) > 100, "a validator keeps entries for the archives");
+        await RestartAsync(network, [all[0]], "a.yaml");
+        Assert.True(await UnarchivedAsync(network) > 100);
+        await network.ServesAsync("the validators have restarted");
+        await network.EndLoadAsync();
+
+        await StartAsync(network, archives, "a.yaml");
+        await network.UntilEqualAsync(all);
+        await network.UntilAsync(async () => (string?)(await ArchiveCheckAsync(network))?["status"] == "UP", "the archive is whole");
+        await network.UntilAsync(async () => await UnarchivedAsync(network) == 0, "the validator gives up what it has kept");
+        await network.KillAsync(archives);
+        (await network.VerifyAsync(Slim, "a.yaml")).Exits(ExitCode.Done);
+    }
+
+    [Fact]
     public async Task A_validator_is_removed_and_another_one_is_replaced_under_load()
     {
         await using var network = new OperatedNetwork(6);
@@ -155,6 +179,11 @@ public sealed class RecoveryTests
 
     private static async Task<JsonNode?> ArchiveCheckAsync(OperatedNetwork network) =>
         (await network.GetAsync(Slim, "/q/health"))?["checks"]?.AsArray().Single(c => (string?)c?["name"] == "archive");
+
+    private static async Task<long> UnarchivedAsync(OperatedNetwork network) => long.Parse(
+        (await network.MetricsAsync(NodeId.Validator(1))).Split('\n')
+            .Single(line => line.StartsWith("aurigraph_unarchived_entries", StringComparison.Ordinal)).Split(' ')[^1],
+        CultureInfo.InvariantCulture);
 
     private static List<string> Archived(OperatedNetwork network, NodeId slim)
     {

@@ -38,6 +38,16 @@ public class VerdictTests
     }
 
     [Fact]
+    public void A_run_that_lost_history_says_so_and_not_that_nothing_was_lost()
+    {
+        var verdict = Verdict.Of(Quiet with { LostHistory = new LostHistory(90, 11, 100, ReachedReserve: true) }, Plain);
+
+        Assert.Contains("History was lost: no archive and no validator has 90 committed entries", verdict.Sentence, StringComparison.Ordinal);
+        Assert.DoesNotContain("lost nothing", verdict.Sentence, StringComparison.Ordinal);
+        Assert.False(verdict.Holds);
+    }
+
+    [Fact]
     public void A_leader_failure_is_reported_with_its_standstill()
     {
         var verdict = Verdict.Of(SampleResult.Result with { Thresholds = [] }, Plain);
