@@ -18,7 +18,7 @@ public sealed class ArchiveOutageTests
         RunResult result = Given.Result(Scenario(detail, faults));
 
         Assert.Null(result.LostHistory);
-        Assert.DoesNotContain(result.Snapshots, snapshot => snapshot.Node.ToString() == "slim-1");
+        Assert.DoesNotContain(result.Snapshots, snapshot => snapshot.To.ToString() == "slim-1");
         Assert.Equal(result.Nodes[0].AppliedIndex, result.Nodes[^1].AppliedIndex);
     }
 
@@ -32,9 +32,14 @@ public sealed class ArchiveOutageTests
     [InlineData("validator-1")]
     [InlineData("validator-2")]
     [InlineData("validator-3")]
-    public void The_other_validators_have_what_a_snapshot_has_skipped_on_one(string validator) =>
-        Assert.Null(Given.Result(Scenario(
-            "full", $"{{ at: 1s, crash: slim-1, restartAfter: 8s }}, {{ at: 3s, crash: {validator}, restartAfter: 3s }}")).LostHistory);
+    public void The_other_validators_send_what_a_snapshot_has_skipped_on_one(string validator)
+    {
+        RunResult result = Given.Result(Scenario(
+            "full", $"{{ at: 1s, crash: slim-1, restartAfter: 8s }}, {{ at: 3s, crash: {validator}, restartAfter: 3s }}"));
+
+        Assert.Null(result.LostHistory);
+        Assert.Equal([validator], result.Snapshots.Select(snapshot => snapshot.To.ToString()).Where(node => node != "business-1"));
+    }
 
     [Theory]
     [InlineData("sizes")]
@@ -63,7 +68,7 @@ public sealed class ArchiveOutageTests
         RunResult result = Given.Result(Scenario("sizes", "{ at: 1s, crash: slim-1, restartAfter: 8s }", follow: "headers"));
 
         Assert.Null(result.LostHistory);
-        Assert.Contains(result.Snapshots, snapshot => snapshot.Node.ToString() == "slim-1");
+        Assert.Contains(result.Snapshots, snapshot => snapshot.To.ToString() == "slim-1");
     }
 
     private static string Scenario(string detail, string faults, string disk = "100GB", string follow = "full") => $$"""

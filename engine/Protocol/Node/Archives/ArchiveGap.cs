@@ -4,7 +4,7 @@ namespace Aurigraph.Node.Archives;
 /// <param name="First">The first index that may be missing.</param>
 /// <param name="Last">The last one. Entries without a batch or an operation are not archived, so not all in between are missing.</param>
 /// <param name="HashBefore">The ledger's hash before the first; null beside an entry without a link.</param>
-/// <param name="HashAfter">The ledger's hash after the last; null beside an entry without a link. Only validators can fill such a gap.</param>
+/// <param name="HashAfter">The ledger's hash after the last; null beside an entry without a link. Such a gap cannot be filled.</param>
 public sealed record ArchiveGap(long First, long Last, ulong? HashBefore, ulong? HashAfter)
 {
     /// <summary>What becomes of a gap, for messages.</summary>

@@ -61,12 +61,15 @@ internal sealed class GapFilling(
     }
 
     /// <summary>The first missing entry that a validator may have, and must keep; null if there is none. Thread-safe.</summary>
-    public LogIndex? FirstWantedFrom(NodeId validator)
+    public LogIndex? FirstWantedFrom(NodeId validator) =>
+        archive.FindGaps().FirstOrDefault(gap => MayFill(validator, gap)) is { } open ? new LogIndex(open.First) : null;
+
+    /// <summary>A snapshot has skipped entries. An archive that was ahead of its node's checkpoint has the first of them.</summary>
+    public void OnSkipped(LogIndex first, LogIndex last)
     {
-        // Beside entries without links, the rest of a gap that is being filled may not look like one.
-        long? fetched = _fetch is { Filled: > 0 } fetch ? fetch.Gap.First : null;
-        long? open = archive.FindGaps().FirstOrDefault(gap => !_useless.Contains((validator, gap)))?.First;
-        return new[] { fetched, open }.Min() is { } first ? new LogIndex(first) : null;
+        long missing = archive.FindGaps().FirstOrDefault(gap => gap.Last >= first.Value)?.First ?? long.MaxValue;
+        if (missing > first.Value)
+            probe.On(new GapFilled(settings.Self, first, LogIndex.Min(last, new LogIndex(missing - 1))));
     }
 
     /// <inheritdoc/>
@@ -118,9 +121,7 @@ internal sealed class GapFilling(
         return _gapsLeft.TryDequeue(out Fetch? next) ? next : null;
     }
 
-    /// <summary>Another archive proves by the hash at the end of the gap that it has the same history.</summary>
-    private bool MayFill(NodeId peer, ArchiveGap gap) =>
-        peer.Role == NodeRole.Validator ? !_useless.Contains((peer, gap)) : gap.HashAfter is not null;
+    private bool MayFill(NodeId peer, ArchiveGap gap) => gap.HashAfter is not null && !_useless.Contains((peer, gap));
 
     /// <summary>Takes the next step with a gap. Returns how long to wait; null if another step can follow at once.</summary>
     private Duration? Continue(Fetch fetch)
@@ -168,7 +169,7 @@ internal sealed class GapFilling(
 
     private bool IsSound(Fetch fetch, ArchivePart part)
     {
-        if (PartCheck.FaultOf(part, fetch.HashBefore, fetch.Gap.HashAfter is not null) is not { } fault)
+        if (PartCheck.FaultOf(part, fetch.HashBefore) is not { } fault)
             return true;
         if (fault != _lastFaults.GetValueOrDefault(fetch.Peer))
             log.Warn($"does not archive what {fetch.Peer} sent for a gap: {fault}");
@@ -176,10 +177,10 @@ internal sealed class GapFilling(
         return false;
     }
 
-    /// <summary>The taking of one gap from one peer. Other threads change only the volatile fields.</summary>
+    /// <summary>The taking of one gap from one peer. Other threads use only the volatile fields.</summary>
     private sealed class Fetch(NodeId peer, ArchiveGap gap)
     {
-        public volatile ArchiveRequest Request = new(new LogIndex(gap.First), new LogIndex(gap.Last), gap.HashAfter ?? 0);
+        public volatile ArchiveRequest Request = new(new LogIndex(gap.First), new LogIndex(gap.Last), gap.HashAfter!.Value);
         public volatile ArchivePart? Answer;
         public volatile bool IsStoring;
 

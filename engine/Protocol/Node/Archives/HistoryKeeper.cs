@@ -58,6 +58,9 @@ internal sealed class HistoryKeeper
     /// <summary>Whether an entry lies among the kept ones. It is missing all the same if a snapshot has skipped it.</summary>
     public bool MayHave(LogIndex index) => _first <= index && index <= _last;
 
+    /// <summary>Whether an archive has confirmed an entry since this validator started.</summary>
+    public bool IsConfirmed(LogIndex index) => index <= _confirmed;
+
     /// <summary>An archive needs none of the entries up to an index from this validator.</summary>
     public void Confirm(LogIndex upTo) => _confirmed = LogIndex.Max(_confirmed, upTo);
 

@@ -7,7 +7,9 @@ using Aurigraph.Units;
 namespace Aurigraph.Node.Archives;
 
 /// <summary>Answers archives on a validator: takes their confirmations, and fills their gaps from the entries that it has. An archive has
-/// such a gap if its publisher lacked the first entry that it needed, and so sent a snapshot.</summary>
+/// such a gap if no validator had the first entry that it needed, so that it got a snapshot.</summary>
+/// <remarks>An archive finds its gaps by the hashes around its entries, so an entry whose hashes the validator does not know is held back.
+/// It then stays kept, for an archive that can take it with the committed stream.</remarks>
 internal sealed class HistorySupply(NodeSettings settings, NodeLink link, IOrderingCore core, HistoryKeeper keeper)
 {
     // The archives for which a read is under way. Further requests are dropped, and their senders ask again.
@@ -24,10 +26,10 @@ internal sealed class HistorySupply(NodeSettings settings, NodeLink link, IOrder
         else if (request.Last > LogIndex.Min(core.AppliedIndex, core.DurableIndex))
             link.Send(archive, new ArchivePart(request, [], []), TrafficClass.Bulk);
         else if (_reading.Add(archive))
-            Read(archive, request, request.First, skips: false);
+            Read(archive, request, request.First, skips: false, holdsBack: false);
     }
 
-    private void Read(NodeId archive, ArchiveRequest request, LogIndex next, bool skips)
+    private void Read(NodeId archive, ArchiveRequest request, LogIndex next, bool skips, bool holdsBack)
     {
         // Between the kept entries and the log, the store may still have entries that a snapshot has replaced.
         (LogIndex first, LogIndex last) = next <= keeper.Last
@@ -35,24 +37,26 @@ internal sealed class HistorySupply(NodeSettings settings, NodeLink link, IOrder
             : (LogIndex.Max(next, core.FirstIndex), request.Last);
         if (first > last)
         {
-            Answer(archive, new ArchivePart(request, [], []) { IsLast = true });
+            Answer(archive, new ArchivePart(request, [], []) { IsLast = !holdsBack });
             return;
         }
         keeper.Read(first, last, PartBytes, link.Replica, read =>
         {
             LogIndex reached = read.Entries is [.., var end] ? end.Index : last;
             skips |= read.Entries.Count == 0 || read.Entries[0].Index != next;
-            (LogEntry Entry, ArchivePart.Link Link)[] archived =
+            (LogEntry Entry, ArchivePart.Link Link)[] all =
                 [.. read.Entries.Zip(read.Links).Where(one => one.First.Payload is BatchPayload or OperationPayload)];
-            if (archived.Length == 0)
+            (LogEntry Entry, ArchivePart.Link Link)[] given = [.. all.SkipWhile(e => !e.Link.IsKnown).TakeWhile(e => e.Link.IsKnown)];
+            skips |= all is [{ Link.IsKnown: false }, ..];
+            if (given.Length == 0)
             {
-                Read(archive, request, reached.Next, skips);
+                Read(archive, request, reached.Next, skips, holdsBack || Array.Exists(all, one => !keeper.IsConfirmed(one.Entry.Index)));
                 return;
             }
-            Answer(archive, new ArchivePart(request, [.. archived.Select(one => one.Entry)], [.. archived.Select(one => one.Link)])
+            Answer(archive, new ArchivePart(request, [.. given.Select(one => one.Entry)], [.. given.Select(one => one.Link)])
             {
                 SkipsEntries = skips,
-                IsLast = reached == request.Last,
+                IsLast = reached == request.Last && given[^1].Entry.Index == all[^1].Entry.Index,
             });
         });
     }

@@ -5,14 +5,13 @@ using Aurigraph.Units;
 
 namespace Aurigraph.Node.Archives;
 
-/// <summary>Checks a part from another node before it is stored. Pure.</summary>
+/// <summary>Checks a part of another archive before it is stored. Pure.</summary>
 internal static class PartCheck
 {
     /// <summary>Returns what is wrong with a part, as a clause; null if nothing is.</summary>
     /// <param name="part">The part.</param>
     /// <param name="hashBefore">This node's hash before the first index that it asked for; null if it is unknown.</param>
-    /// <param name="knowsHashAfter">Whether this node knows its hash at the end of the gap, which the request then has.</param>
-    public static string? FaultOf(ArchivePart part, ulong? hashBefore, bool knowsHashAfter = true)
+    public static string? FaultOf(ArchivePart part, ulong? hashBefore)
     {
         LogIndex next = part.Request.First;
         ulong? hash = part.SkipsEntries ? null : hashBefore;
@@ -26,7 +25,7 @@ internal static class PartCheck
                 return $"entry {entry.Index} does not continue the hashes of this archive, so one of the two is of another history";
             (next, hash) = (entry.Index.Next, link.IsKnown ? link.After : null);
         }
-        bool endsGap = knowsHashAfter && (part.IsLast || next > part.Request.Last);
+        bool endsGap = part.IsLast || next > part.Request.Last;
         return endsGap && hash is { } after && after != part.Request.HashAfter ? "its entries do not lead to this node's hash" : null;
     }
 }

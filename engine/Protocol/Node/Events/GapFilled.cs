@@ -2,7 +2,7 @@ using Aurigraph.Units;
 
 namespace Aurigraph.Node.Events;
 
-/// <summary>A slim node has stored entries that its archive lacked.</summary>
+/// <summary>A slim node has stored entries that a snapshot had skipped or its archive had lost.</summary>
 /// <param name="Node">The node.</param>
 /// <param name="First">The first index that is no longer missing.</param>
 /// <param name="Last">The last one.</param>

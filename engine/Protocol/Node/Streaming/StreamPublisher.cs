@@ -25,6 +25,7 @@ internal sealed class StreamPublisher(
     private readonly Duration _silence = CommittedStream.CheckInterval * settings.Slowdown * 2;
 
     private readonly SortedList<NodeId, Subscriber> _subscribers = [];
+    private readonly Dictionary<NodeId, LogIndex> _refusedAt = [];
     private LogIndex _applied = applied;
     private ActorTimer? _usualTimer;
     private ActorTimer? _observerTimer;
@@ -207,7 +208,7 @@ internal sealed class StreamPublisher(
             // The log no longer has the entries. Unless they are kept, a subscriber that is there gets a snapshot, and subscribes again.
             if (settings.Archives.Contains(subscriber.Node) && !subscriber.HasMetHole && History?.MayHave(subscriber.Next) == true)
                 ReadUnarchived(subscriber, History);
-            else if (!subscriber.WasSentState && !IsSilent(subscriber) && !MayBeLeaving(subscriber))
+            else if (!subscriber.WasSentState && !IsSilent(subscriber) && !MayBeLeaving(subscriber) && !SendsElsewhere(subscriber))
                 subscriber.WasSentState = states.SendStateTo(subscriber.Node);
             return;
         }
@@ -221,6 +222,19 @@ internal sealed class StreamPublisher(
             }
         }
         while (subscriber.PendingBytes > 0 && Send(subscriber));
+    }
+
+    /// <summary>Another validator may have an unconfirmed entry that this one has skipped or dropped. So an archive is refused once, which
+    /// makes it try the others in turn, and gets a snapshot only when it comes back for the same entry.</summary>
+    private bool SendsElsewhere(Subscriber subscriber)
+    {
+        (NodeId node, LogIndex next) = (subscriber.Node, subscriber.Next);
+        if (!settings.Archives.Contains(node) || History?.IsConfirmed(next) != false || _refusedAt.GetValueOrDefault(node) == next)
+            return false;
+        _refusedAt[node] = next;
+        subscriber.WasSentState = true; // The node subscribes again, here or elsewhere.
+        link.Send(node, new StreamRefused(Term.Zero, NodeId.None), TrafficClass.Control);
+        return true;
     }
 
     /// <summary>Reads the next message for an archive from the entries that are kept for it.</summary>

@@ -289,6 +289,7 @@ internal sealed class StreamSubscriberActor : UntypedActor
     {
         _restoring = false;
         Release(restored.Dropped.Sum(BodyBytesOf));
+        _link.Gaps?.OnSkipped(_applied.Next, restored.State.Applied);
         _applied = _subscription.Received = _completed = restored.State.Applied;
         _uncreditedBytes = 0;
         _confirmations?.OnSnapshot(_applied);

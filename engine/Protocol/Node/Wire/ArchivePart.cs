@@ -42,7 +42,7 @@ public sealed class ArchivePart(ArchiveRequest request, IReadOnlyList<LogEntry> 
     public static long BytesOf(LogEntry entry) => LinkSize + StreamBatch.BytesOf(entry, StreamContent.Full);
 
     /// <summary>The state hashes before and after an entry.</summary>
-    /// <param name="IsKnown">False if the sender does not know them.</param>
+    /// <param name="IsKnown">False if the release that archived the entry did not store them.</param>
     /// <param name="Before">The hash before the entry.</param>
     /// <param name="After">The hash after it.</param>
     public readonly record struct Link(bool IsKnown, ulong Before, ulong After);

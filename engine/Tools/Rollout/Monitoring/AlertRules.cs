@@ -47,8 +47,7 @@ internal static class AlertRules
             "More than 1 % of the transactions are rejected.");
         Alert(rules, "MemoryHigh", $"{MemoryShare} >= 0.9", "2m", "warning", "{{ $labels.container }} uses 90 % of its memory or more.");
         Disks(rules);
-        if (experiment.Deployment.Containers.Any(DiskFootprint.Archives))
-            History(rules);
+        History(rules);
         HashSet<Figure> stated = Thresholds(rules, comments, experiment.Thresholds);
         if (!stated.Contains(Figure.Finality))
             Alert(rules, "FinalitySlow", $"{Quantile("0.95")} > 0.3", "2m", "warning", $"Finality p95 is above 300 ms. {Clocks}");
