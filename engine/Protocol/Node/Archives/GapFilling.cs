@@ -1,19 +1,22 @@
+using System.Collections.Immutable;
+using Aurigraph.Node.Events;
 using Aurigraph.Node.Ports;
 using Aurigraph.Node.Wire;
 using Aurigraph.Units;
 
 namespace Aurigraph.Node.Archives;
 
-/// <summary>Fills the gaps of this node's archive from other slim nodes. In a round it asks each of them for each gap. One part is under
-/// way at a time, and the next is asked for when it is durable. The archive alone says what is missing, so a restart loses
-/// nothing.</summary>
+/// <summary>Fills the gaps of this node's archive from other slim nodes, and then from validators. In a round it asks each of them for each
+/// gap. One part is under way at a time, and the next is asked for when it is durable. The archive alone says what is missing, so a restart
+/// loses nothing.</summary>
 /// <param name="settings">The settings of the node.</param>
 /// <param name="archive">Its archive.</param>
-/// <param name="lanes">The lanes to the other slim nodes.</param>
+/// <param name="lanes">The lanes to the other nodes.</param>
 /// <param name="clock">Its clock.</param>
 /// <param name="log">Its log.</param>
-internal sealed class GapFilling(NodeSettings settings, IArchiveContent archive, ArchiveLanes lanes, IClock clock, IOperatorLog log)
-    : IChore
+/// <param name="probe">Learns what is filled in.</param>
+internal sealed class GapFilling(
+    NodeSettings settings, IArchiveContent archive, ArchiveLanes lanes, IClock clock, IOperatorLog log, INodeProbe probe) : IChore
 {
     private static readonly Duration LookInterval = Duration.FromMilliseconds(500);
     private static readonly Duration Patience = Duration.FromSeconds(10);
@@ -25,13 +28,21 @@ internal sealed class GapFilling(NodeSettings settings, IArchiveContent archive,
 
     // Each node begins with the next one, so that not all ask the same.
     private readonly NodeId[] _peers =
-        [.. settings.Peers.Archives.Where(n => n != settings.Self).OrderBy(n => n.Key < settings.Self.Key).ThenBy(n => n.Key)];
+    [
+        .. settings.Archives.Where(n => n != settings.Self).OrderBy(n => n.Key < settings.Self.Key).ThenBy(n => n.Key),
+        .. settings.Validators,
+    ];
 
     // What is left of the current round.
     private readonly Queue<NodeId> _peersLeft = new();
     private readonly Queue<Fetch> _gapsLeft = new();
 
     private readonly Dictionary<NodeId, string> _lastFaults = [];
+
+    // The validators that have said that they have nothing of a gap.
+    [KeptAtRest]
+    private volatile ImmutableHashSet<(NodeId Validator, ArchiveGap Gap)> _useless = [];
+
     private volatile Fetch? _fetch;
     private IReadOnlyList<ArchiveGap> _known = [];
     private Duration _roundInterval;
@@ -47,6 +58,18 @@ internal sealed class GapFilling(NodeSettings settings, IArchiveContent archive,
             return;
         fetch.Answer = part;
         Due?.Invoke();
+    }
+
+    /// <summary>The first missing entry that a validator may have, and must keep; null if there is none. Thread-safe.</summary>
+    public LogIndex? FirstWantedFrom(NodeId validator) =>
+        archive.FindGaps().FirstOrDefault(gap => MayFill(validator, gap)) is { } open ? new LogIndex(open.First) : null;
+
+    /// <summary>A snapshot has skipped entries. An archive that was ahead of its node's checkpoint has the first of them.</summary>
+    public void OnSkipped(LogIndex first, LogIndex last)
+    {
+        long missing = archive.FindGaps().FirstOrDefault(gap => gap.Last >= first.Value)?.First ?? long.MaxValue;
+        if (missing > first.Value)
+            probe.On(new GapFilled(settings.Self, first, LogIndex.Min(last, new LogIndex(missing - 1))));
     }
 
     /// <inheritdoc/>
@@ -70,6 +93,7 @@ internal sealed class GapFilling(NodeSettings settings, IArchiveContent archive,
         if (!gaps.SequenceEqual(_known))
         {
             Report(gaps);
+            _useless = [.. _useless.Where(known => gaps.Contains(known.Gap))];
             (_known, _roundInterval, _roundAt) = (gaps, LookInterval, clock.Now);
         }
         if (gaps.Count == 0 || clock.Now < _roundAt)
@@ -84,18 +108,20 @@ internal sealed class GapFilling(NodeSettings settings, IArchiveContent archive,
         if (gaps.Count == 0)
             log.Inform("the archive is whole again");
         else
-            log.Warn($"{ArchiveGap.Describe(gaps)}. {(_peers.Length > 0 ? ArchiveGap.Filling : "No other slim node keeps an archive")}");
+            log.Warn($"{ArchiveGap.Describe(gaps)}. {ArchiveGap.Filling}");
     }
 
     private Fetch? NextFetch()
     {
         while (_gapsLeft.Count == 0 && _peersLeft.TryDequeue(out NodeId peer))
         {
-            foreach (ArchiveGap gap in archive.FindGaps().Where(g => g.HashAfter is not null))
+            foreach (ArchiveGap gap in archive.FindGaps().Where(gap => MayFill(peer, gap)))
                 _gapsLeft.Enqueue(new Fetch(peer, gap));
         }
         return _gapsLeft.TryDequeue(out Fetch? next) ? next : null;
     }
+
+    private bool MayFill(NodeId peer, ArchiveGap gap) => gap.HashAfter is not null && !_useless.Contains((peer, gap));
 
     /// <summary>Takes the next step with a gap. Returns how long to wait; null if another step can follow at once.</summary>
     private Duration? Continue(Fetch fetch)
@@ -108,11 +134,15 @@ internal sealed class GapFilling(NodeSettings settings, IArchiveContent archive,
             return Ask(fetch);
         if (fetch.Answer is not { } part || !part.Request.IsLike(fetch.Request))
             return clock.Now - askedAt < _patience ? askedAt + _patience - clock.Now : End(fetch, hasAnswered: false);
+        if (part is { Entries: [], IsLast: true } && fetch.Filled == 0)
+            _useless = _useless.Add((fetch.Peer, fetch.Gap));
         if (part.Entries.Count == 0 || !IsSound(fetch, part))
             return End(fetch, hasAnswered: true);
         fetch.OnPart(part);
         archive.Fill(part, () =>
         {
+            probe.On(new GapFilled(settings.Self, part.SkipsEntries ? part.Entries[0].Index : part.Request.First,
+                part.IsLast ? part.Request.Last : part.Entries[^1].Index));
             fetch.IsStoring = false;
             Due?.Invoke();
         });
