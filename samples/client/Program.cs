@@ -1,5 +1,7 @@
 // Makes 600 payments, and prints what becomes of them. They ask for more than account 1 has, so the last ones are uncovered.
-// Arguments: the gRPC addresses of admitting nodes, separated by commas, and the token if they have one.
+// Arguments: the gRPC addresses of admitting nodes, separated by commas; and if they have a token, the folder of their
+// rollout, or the token itself.
+using System.Security.Cryptography.X509Certificates;
 using Aurigraph.SampleClient;
 using Aurigraph.V11;
 using Grpc.Core;
@@ -8,8 +10,18 @@ using Grpc.Net.Client;
 const int TransactionBytes = 250; // `transaction_bytes` of /api/v11/info
 
 string[] addresses = (args.ElementAtOrDefault(0) ?? "http://127.0.0.1:9500").Split(',');
-Transactions.TransactionsClient[] nodes = [.. addresses.Select(at => new Transactions.TransactionsClient(GrpcChannel.ForAddress(at)))];
-Metadata headers = args is [_, var token] ? [new("authorization", $"Bearer {token}")] : [];
+string? token = args.ElementAtOrDefault(1);
+using SocketsHttpHandler handler = new();
+if (Directory.Exists(token))
+{
+    X509ChainPolicy trust = new() { TrustMode = X509ChainTrustMode.CustomRootTrust, RevocationMode = X509RevocationMode.NoCheck };
+    trust.CustomTrustStore.ImportFromPemFile(Path.Combine(token, "authority.pem"));
+    handler.SslOptions.CertificateChainPolicy = trust;
+    token = File.ReadAllText(Path.Combine(token, "token")).Trim();
+}
+Transactions.TransactionsClient[] nodes =
+    [.. addresses.Select(at => new Transactions.TransactionsClient(GrpcChannel.ForAddress(at, new() { HttpHandler = handler })))];
+Metadata headers = token is null ? [] : [new("authorization", $"Bearer {token}")];
 
 // The clock gives a first nonce above those of earlier runs. The others follow without gaps, so that 64 may be open at a time.
 ulong firstNonce = (ulong)DateTime.UtcNow.Ticks;

@@ -49,14 +49,13 @@ public static class RolloutFiles
             new(GrafanaProvisioning.DashboardsPath, GrafanaProvisioning.DashboardsText),
             new(DashboardDocument.Path, DashboardDocument.Text(experiment.Name)),
             new(GatewayConfiguration.Path, GatewayConfiguration.Text(experiment, addresses)),
-            new(RolloutGuide.Path, RolloutGuide.Text(experiment, addresses, hosts, servers, credentials.AuthorityKey is not null)),
+            new(RolloutGuide.Path, RolloutGuide.Text(experiment, addresses, hosts, servers, credentials.Authority?.Key is not null)),
             .. ServiceScripts.Of(servers, servers.Started, spans: ServiceContainers.Everywhere, pages: ServiceContainers.Everywhere),
             .. SecretFiles.Of(secret, servers.Credentials, credentials.In("", passwords)),
             .. KernelSettings.Files(TcpBuffers.Of(experiment)),
             .. hosts.SelectMany(h => HostFiles.Of(h, resolvedYaml, secret, credentials.In(h.Folder, passwords))),
         ];
-        if (credentials.AuthorityKey is { } key)
-            files.Add(new RolloutFile(RolloutCredentials.AuthorityKeyPath, key + "\n", IsSecret: true));
+        files = [.. files.UnionBy(credentials.AuthorityFiles, file => file.Path, StringComparer.Ordinal)];
         files.Sort((a, b) => string.CompareOrdinal(a.Path, b.Path));
         return [.. files, new RolloutFile(
             RolloutManifest.Path, RolloutManifest.Text(experiment.Name, addresses, servers.Started, files.Select(f => f.Path)))];

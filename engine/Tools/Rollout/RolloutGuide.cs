@@ -46,10 +46,10 @@ internal static class RolloutGuide
     }
 
     private static string Gateway(ExperimentDefinition experiment) =>
-        FormattableString.Invariant($"{(experiment.Workload.UsesTls ? "https" : "http")}://127.0.0.1:{GatewayPorts.Http}");
+        FormattableString.Invariant($"{(ClientTls.IsUsed(experiment) ? "https" : "http")}://127.0.0.1:{GatewayPorts.Http}");
 
     private static string Trust(ExperimentDefinition experiment) =>
-        experiment.Workload.UsesTls && experiment.Live.Certificates is { } files ? $"--cacert {files.Authority} " : "";
+        ClientTls.IsUsed(experiment) && experiment.Live.Certificates is { } files ? $"--cacert {files.Authority} " : "";
 
     private static void Commands(StringBuilder text, ExperimentDefinition experiment, string targets, string grpc) =>
         text.Append(FormattableString.Invariant($$"""

@@ -24,18 +24,19 @@ public static class RolloutWarnings
         ];
     }
 
-    /// <summary>What strangers can do with a rollout that listens beyond loopback without a token; null for any other rollout. It comes
-    /// before everything else that is said about the rollout.</summary>
+    /// <summary>What a rollout leaves open beyond loopback; null if nothing. It comes before everything else that is said about the
+    /// rollout.</summary>
     /// <param name="experiment">The experiment as it is rolled out.</param>
     public static string? ExposureOf(ExperimentDefinition experiment)
     {
         ArgumentNullException.ThrowIfNull(experiment);
-        Deployment deployment = experiment.Deployment;
-        Host? open = deployment.Hosts.FirstOrDefault(h => h.Address is { } address && !AddressPlan.IsLoopback(address)
-            && deployment.Containers.Any(c => c.Host == h.Id && c.Role == experiment.Workload.SubmitTo));
-        return open is null || experiment.Live.Token is not null ? null
-            : $"Whoever reaches a node can spend from any account: nodes listen on {open.Address} without a token, and account keys " +
-                "are test keys. Run rollout with --secure to generate a token and certificates, or set live.token.";
+        if (!AddressPlan.IsBeyondLoopback(experiment.Deployment))
+            return null;
+        LiveServices services = new ServicePlan(experiment).Settings(s => experiment.Deployment.Hosts.First(h => h.Id == s.Host).Address!);
+        var exposure = NetworkExposure.Of(experiment with { Live = experiment.Live with { Listen = "0.0.0.0", Services = services } });
+        return exposure?.Refusal is null ? exposure?.Warning
+            : $"{exposure.Warning} Nodes start like this only if their ledger exists. For a new ledger, roll out into a new folder, "
+                + "from a scenario without `live.secret`.";
     }
 
     private static IEnumerable<string> OfDisks(Deployment deployment)
@@ -78,11 +79,12 @@ public static class RolloutWarnings
 
     private static IEnumerable<string> OfGateways(ExperimentDefinition experiment)
     {
-        if (experiment.Workload.UsesTls || !PlacedGateway.Of(experiment).Any(g => g.IsOpen && !AddressPlan.IsLoopback(g.Address)))
-            yield break;
-        string protocol = experiment.Workload.Protocol == ClientProtocol.Driver ? "workload.client.protocol and " : "";
-        yield return "Clients send the token to the gateway in plain text, so whoever reads that network can spend from any account. " +
-            $"For TLS, set {protocol}workload.client.tls: true{(experiment.Live.Certificates is null ? ", and add --secure" : "")}.";
+        if (!ClientTls.IsUsed(experiment) && PlacedGateway.Of(experiment).Any(g => g.IsOpen && !NodeAddress.IsLoopback(g.Address)))
+            yield return "Clients may send the token in plain text, where whoever reads that network can take it. "
+                + "docs/operating/deploying.md says how to move them to TLS, and then set `live.access: closed`.";
+        if (ClientTls.IsUsed(experiment) && experiment.Workload is { UsesTls: false, Protocol: not ClientProtocol.Driver })
+            yield return "Clients must use TLS, but simulations of this scenario leave out what that costs. "
+                + "Set workload.client.tls: true, and check that the design still carries its load.";
     }
 
     private static IEnumerable<string> OfServers(ServicePlan plan, LiveServices stated)
@@ -104,7 +106,7 @@ public static class RolloutWarnings
             if (plan.Started.Any(s => s.Name == kind.Name))
                 yield return $"live.{kind.Name}.at is replaced, because the rollout starts {kind.Title} for its reservation. " +
                     "To use your own server, rename or remove the reservation in deployment.infrastructure.";
-            else if (AddressPlan.IsLoopback(at.Host))
+            else if (NodeAddress.IsLoopback(at.Host))
                 yield return $"live.{kind.Name}.at is a loopback address, so each node looks for {kind.Title} in its own container or " +
                     "on its own host. Write an address that all nodes reach.";
         }

@@ -28,7 +28,7 @@ internal static class RolloutCommand
         Option<bool> json = CommonArguments.Json();
         Option<bool> secure = new("--secure")
         {
-            Description = "Generates a token and certificates, unless the scenario names its own. Later rollouts keep them.",
+            Description = "Generates a token and certificates also on loopback, or for a network that has none. Later rollouts keep them.",
         };
         var command = new Command("rollout",
             "Writes the files that deploy the network of a scenario in containers, with limits, monitoring and gateway.")
@@ -51,15 +51,16 @@ internal static class RolloutCommand
             var credentials = RolloutCredentials.Of(scenario.Experiment, folder, secure, TimeProvider.System.GetUtcNow());
             IReadOnlyList<RolloutFile> files = RolloutFiles.Of(
                 scenario.Experiment, scenario.Reading.ResolvedYaml, secret, ServicePasswords.Of(scenario.Experiment, folder), credentials);
-            IReadOnlyList<string> changes = ReplacedRollout.Review(folder, files);
-            RolloutFolder.Write(folder, files);
             ExperimentDefinition rolledOut = credentials.AppliedTo(scenario.Experiment);
+            IReadOnlyList<string> changes =
+                [.. EarlierRollout.Of(scenario.Experiment, folder).WarningsFor(rolledOut), .. ReplacedRollout.Review(folder, files)];
+            RolloutFolder.Write(folder, files);
             if (json)
                 Console.Out.Write(JsonText.Of(Document(rolledOut, folder, files, changes)));
             else
                 Print(rolledOut, folder, files.Count, changes);
             if (!json && !File.Exists(file))
-                Terminal.Print(OwnCopyAdvice(rolledOut, folder));
+                Terminal.Print(OwnCopyAdvice(folder));
             return ExitCode.Done;
         }
         catch (Exception problem) when (problem is RolloutException or ReportFolderException or ClusterSecretException)
@@ -68,9 +69,9 @@ internal static class RolloutCommand
         }
     }
 
-    private static string OwnCopyAdvice(ExperimentDefinition experiment, string folder) =>
+    private static string OwnCopyAdvice(string folder) =>
         $"The catalog changes between releases. For a lasting network, copy {Path.Combine(folder, "scenario.yaml")}"
-        + (experiment.Live.Token is null ? "" : " without live.token and live.certificates") + ", and roll out that copy from now on.";
+        + ", and roll out that copy from now on.";
 
     /// <summary>Keeps the secret of an earlier rollout, so that its running nodes accept those that are started again.</summary>
     private static string SecretOf(string path)
@@ -117,6 +118,8 @@ internal static class RolloutCommand
             Terminal.Print(line);
         if (experiment.Live.Token is { } token)
             Terminal.Print($"Clients need the token in {Path.Combine(folder, token)}");
+        if (experiment is { Live.AccountSecret: { } accounts, Crypto.Scheme: not SignatureScheme.None })
+            Terminal.Print($"The keys of the accounts follow from {Path.Combine(folder, accounts)}. Keep a copy of it.");
         if (experiment.Deployment.Hosts.Any(h => h.Address is not null))
             Terminal.Print($"The files of each host are in {Path.Combine(folder, "hosts")}");
         Terminal.Print($"Read {Path.Combine(folder, "README.md")}");

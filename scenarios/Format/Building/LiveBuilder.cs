@@ -13,6 +13,7 @@ internal static class LiveBuilder
     {
         if (live is null)
             return LiveSettings.Default;
+        ClientAccess? access = live.TryGet(LiveKeys.Access, out ClientAccess stated) ? stated : null;
         return new LiveSettings
         {
             Cluster = live.Get(LiveKeys.Cluster),
@@ -29,9 +30,11 @@ internal static class LiveBuilder
                 : null,
             Secret = live.GetOr(LiveKeys.Secret, null),
             Token = live.GetOr(LiveKeys.Token, null),
+            AccountSecret = live.GetOr(LiveKeys.AccountSecret, null),
+            Access = access,
             ProtocolVersion = live.TryGet(LiveKeys.ProtocolVersion, out int version) ? version : null,
             StreamAgeMax = live.TryGet(LiveKeys.MaxStreamAge, out Duration age) ? age : null,
-            Services = Services(live),
+            Services = Services(live).Under(access),
         };
     }
 
@@ -41,12 +44,24 @@ internal static class LiveBuilder
             ? new PostgresSettings(Endpoint(postgres.Get(ServiceKeys.At)), postgres.Get(ServiceKeys.Database),
                 postgres.Get(ServiceKeys.User), postgres.GetOr(ServiceKeys.Password, null),
                 NodeId.TryParse(postgres.GetOr(ServiceKeys.Exporter, null) ?? "", out NodeId node) ? node : NodeId.None)
+            {
+                Tls = TlsOf(postgres),
+                AuthorityFile = postgres.GetOr(ServiceKeys.Authority, null),
+            }
             : null,
         Redis = live.GetOr(ServiceKeys.Redis, null) is { } redis
-            ? new RedisSettings(Endpoint(redis.Get(ServiceKeys.At)), redis.GetOr(ServiceKeys.Password, null)) : null,
+            ? new RedisSettings(Endpoint(redis.Get(ServiceKeys.At)), redis.GetOr(ServiceKeys.Password, null))
+            {
+                Tls = TlsOf(redis),
+                AuthorityFile = redis.GetOr(ServiceKeys.Authority, null),
+            }
+            : null,
         Jaeger = live.GetOr(ServiceKeys.Jaeger, null) is { } jaeger ? Endpoint(jaeger.Get(ServiceKeys.At)) : null,
         GrpcPort = live.TryGet(ServiceKeys.GrpcPort, out int port) ? port : null,
     };
+
+    private static bool? TlsOf(KeyValues server) =>
+        server.TryGet(ServiceKeys.Tls, out bool tls) ? tls : server.Has(ServiceKeys.Authority) ? true : null;
 
     private static NodeAddress Endpoint(string text)
     {

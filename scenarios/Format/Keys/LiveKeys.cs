@@ -39,7 +39,22 @@ internal static class LiveKeys
         "File with the secret that nodes and drivers prove to each other: 64 hexadecimal digits. Required without certificates if " +
         "`listen` is not a loopback address.") { DefaultNote = "none; `run --live` draws one" };
     public static readonly Key<string> Token = new("token", TextShape.File,
-        "File with the token that HTTP clients need to submit transactions.") { DefaultNote = "none: everybody who can connect" };
+        "File with the token that clients need to submit transactions and to read the ledger.")
+    {
+        DefaultNote = "none: everybody who can connect",
+    };
+    public static readonly Key<string> AccountSecret = new("accountSecret", TextShape.File,
+        "File with the secret from which the keys of the accounts follow: 64 hexadecimal digits. A ledger cannot change its keys.")
+    {
+        DefaultNote = "none: the keys follow from `seed`",
+    };
+    public static readonly Key<ClientAccess> Access = new("access",
+        new ChoiceShape<ClientAccess>(("closed", ClientAccess.Closed), ("closing", ClientAccess.Closing), ("open", ClientAccess.Open)),
+        "`closed`: clients need the token and TLS. `closing`: nodes take clients and peers with and without them, so that a running " +
+        "network can be closed. `open`: a new network may start beyond loopback without a token or secret keys.")
+    {
+        DefaultNote = "none: the credentials that are named apply; a new rollout beyond loopback is `closed`",
+    };
 
     public static readonly Key<int> ProtocolVersion = new("protocolVersion",
         Quantities.Integer.Between(ProtocolVersions.Oldest, ProtocolVersions.Newest),
@@ -65,10 +80,11 @@ internal static class LiveKeys
 
     public static readonly GroupShape Group = new("the live group", Cluster, Listen, BasePort, CoreShare, EmulateNetwork, Slowdown,
         Addresses, Tls, Secret, Token, ProtocolVersion, ServiceKeys.Postgres, ServiceKeys.Redis, ServiceKeys.Jaeger, ServiceKeys.GrpcPort,
-        MaxStreamAge, EmulateHardware)
+        MaxStreamAge, EmulateHardware, AccountSecret, Access)
     {
         // Written defaults would fix the ports of a resolved scenario that leaves them open.
         Applies = (live, _) => !(live.Has(EmulateNetwork) || live.Has(Slowdown) || live.Has(ProtocolVersion) || live.Has(MaxStreamAge)
-            || live.Has(EmulateHardware) || ServiceKeys.All.Any(live.IsWritten)) || OfConnections.Any(live.IsWritten),
+            || live.Has(EmulateHardware) || live.Has(AccountSecret) || live.Has(Access) || ServiceKeys.All.Any(live.IsWritten))
+            || OfConnections.Any(live.IsWritten),
     };
 }

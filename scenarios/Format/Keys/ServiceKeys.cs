@@ -8,6 +8,13 @@ internal static class ServiceKeys
 {
     public static readonly Key<string> At = new("at", TextShape.Endpoint, "Host and port of the server.") { IsRequired = true };
     public static readonly Key<string> Password = new("password", TextShape.File, "File with the password.") { DefaultNote = "none" };
+    public static readonly Key<bool> Tls = new("tls", new SwitchShape(),
+        "Whether nodes demand TLS, and verify the certificate and the name of the server.")
+    {
+        DefaultNote = "`true` with `authority`, and beyond loopback with `live.access: closed`",
+    };
+    public static readonly Key<string> Authority = new("authority", TextShape.File,
+        "Certificate of the authority that signed the server's certificate (PEM).") { DefaultNote = "none: those of the system" };
     public static readonly Key<string> Database = new("database", TextShape.Words,
         "Name of the database. It must exist; the node creates its tables.") { Default = "aurigraph" };
     public static readonly Key<string> User = new("user", TextShape.Words, "Name of the user.") { Default = "aurigraph" };
@@ -15,9 +22,10 @@ internal static class ServiceKeys
         "The slim node that exports.") { DefaultNote = "none: the first slim node that receives bodies" };
 
     public static readonly Key<KeyValues> Postgres = new("postgres",
-        new GroupShape("a PostgreSQL database", At, Database, User, Password, Exporter) { Flow = true },
+        new GroupShape("a PostgreSQL database", At, Database, User, Password, Exporter, Tls, Authority) { Flow = true },
         "Database to which a slim node exports final batches and transfers.") { DefaultNote = "none: no export" };
-    public static readonly Key<KeyValues> Redis = new("redis", new GroupShape("a Redis server", At, Password) { Flow = true },
+    public static readonly Key<KeyValues> Redis = new("redis",
+        new GroupShape("a Redis server", At, Password, Tls, Authority) { Flow = true },
         "Server through which admitting nodes share the status of transactions.") { DefaultNote = "none: a node knows only its own" };
     public static readonly Key<KeyValues> Jaeger = new("jaeger", new GroupShape("a Jaeger server", At) { Flow = true },
         "Server that receives the spans of sampled transactions over OTLP/HTTP, usually on port 4318.") { DefaultNote = "none" };

@@ -109,9 +109,9 @@ public sealed class RolloutCommandTests : IDisposable
     }
 
     [Fact]
-    public async Task A_rollout_beyond_loopback_says_first_what_strangers_can_do_until_it_has_a_token()
+    public async Task A_rollout_beyond_loopback_is_closed_unless_a_key_opens_it_and_then_says_first_what_strangers_can_do()
     {
-        const string Spend = "Whoever reaches a node can spend from any account";
+        const string Spend = "Whoever reaches a node can read the ledger and submit transactions";
         await File.WriteAllTextAsync(_folder["open.yaml"], """
             schema: aurigraph.sim/1
             name: open
@@ -122,14 +122,18 @@ public sealed class RolloutCommandTests : IDisposable
             """);
         string guide = _folder["results/open-rollout/README.md"];
 
-        Assert.StartsWith($"warning: {Spend}", (await _folder.RunAsync("rollout", "open.yaml")).Exits(0).Output, StringComparison.Ordinal);
+        string open = (await _folder.RunAsync("rollout", "open.yaml", "--set", "live.access=open")).Exits(0).Output;
+        Assert.StartsWith($"warning: {Spend}", open, StringComparison.Ordinal);
         Assert.StartsWith($"**Warning.** {Spend}", (await File.ReadAllLinesAsync(guide))[2], StringComparison.Ordinal);
         Assert.Contains(Spend, (await _folder.RunAsync("rollout", "open.yaml", "--json")).Exits(0).Output, StringComparison.Ordinal);
 
-        string said = (await _folder.RunAsync("rollout", "open.yaml", "--secure")).Exits(0).Output + await File.ReadAllTextAsync(guide);
+        Directory.Delete(_folder["results/open-rollout"], recursive: true);
+        string said = (await _folder.RunAsync("rollout", "open.yaml")).Exits(0).Output + await File.ReadAllTextAsync(guide);
 
-        Assert.DoesNotContain(Spend, said, StringComparison.Ordinal);
-        Assert.DoesNotContain((await File.ReadAllTextAsync(_folder["results/open-rollout/token"])).Trim(), said, StringComparison.Ordinal);
+        Assert.DoesNotContain("warning", said, StringComparison.OrdinalIgnoreCase);
+        Assert.Contains("Clients connect to https://192.0.2.4:7500", said, StringComparison.Ordinal);
+        Assert.All((string[])["token", "accounts.secret"], file =>
+            Assert.DoesNotContain(File.ReadAllText(_folder[$"results/open-rollout/{file}"]).Trim(), said, StringComparison.Ordinal));
     }
 
     [Requires(Need.Linux)]

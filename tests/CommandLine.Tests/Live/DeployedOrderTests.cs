@@ -42,6 +42,8 @@ public sealed class DeployedOrderTests : IDisposable
           stages: [ { rate: 100/s, for: rest } ]
         """;
 
+    private string[] Bearer => ["--header", $"Authorization: Bearer {File.ReadAllText(_folder["results/order-rollout/token"]).Trim()}"];
+
     public void Dispose()
     {
         _hosts.Dispose();
@@ -68,7 +70,8 @@ public sealed class DeployedOrderTests : IDisposable
         second.KillGateway();
         // The third transfer comes a second time. Its node answers for the first copy, and the balance shows that it is paid once.
         Assert.Equal(("applied", "applied"), (await PayAsync(First, nonce: 3), await PayAsync(First, nonce: 4)));
-        Assert.Equal(1_000_000 - (4 * 90), (long)JsonNode.Parse(Curl(Client, $"{Gateway(First)}/api/v11/accounts/7"))!["balance"]!);
+        string account = Curl(Client, [$"{Gateway(First)}/api/v11/accounts/7", .. Bearer]);
+        Assert.Equal(1_000_000 - (4 * 90), (long)JsonNode.Parse(account)!["balance"]!);
         AssertOnItsImage("data/aurigraph-order-validator-container-1", $"{Address(Nodes)}:7602");
         AssertOnItsImage("archive/aurigraph-order-slim-container-1", $"{Address(Second)}:7608");
     }
@@ -117,7 +120,7 @@ public sealed class DeployedOrderTests : IDisposable
     private async Task<string> RollOutAsync()
     {
         await File.WriteAllTextAsync(_folder["order.yaml"], Order);
-        return (await _folder.RunAsync("rollout", "order.yaml", "--secure")).Exits(0).Output;
+        return (await _folder.RunAsync("rollout", "order.yaml")).Exits(0).Output;
     }
 
     private RolledOutHost Host(string id, int number) => new(_folder[$"results/order-rollout/hosts/{id}"], _hosts.Launcher(number));
@@ -125,11 +128,10 @@ public sealed class DeployedOrderTests : IDisposable
     /// <summary>Sends a transfer until a node admits it, and returns its outcome.</summary>
     private async Task<string> PayAsync(int gateway, int nonce)
     {
-        string token = (await File.ReadAllTextAsync(_folder["results/order-rollout/token"])).Trim();
         string transactions = $"{Gateway(gateway)}/api/v11/transactions";
-        string id = await FieldAsync("id", transactions, "--header", $"Authorization: Bearer {token}",
-            "--json", $$"""{"fromAddress":7,"toAddress":8,"amount":90,"nonce":{{nonce}}}""");
-        return await FieldAsync("outcome", $"{transactions}/{id}");
+        string id = await FieldAsync("id",
+            [transactions, .. Bearer, "--json", $$"""{"fromAddress":7,"toAddress":8,"amount":90,"nonce":{{nonce}}}"""]);
+        return await FieldAsync("outcome", [$"{transactions}/{id}", .. Bearer]);
     }
 
     private async Task<string> FieldAsync(string field, params string[] request)

@@ -80,9 +80,8 @@ internal sealed class OperatedNetwork : IAsyncDisposable
     /// <param name="options">Further arguments.</param>
     public CommandProcess Start(Container container, string file, string? program = null, params string[] options)
     {
-        string[] launcher = program is null ? [] : ["sh", "-c", "dotnet=$1; shift 3; exec \"$dotnet\" exec \"$0\" \"$@\"", program];
         string data = container.Nodes.Count == 1 ? $"data/{container.Nodes[0]}" : "data";
-        return _running[container.Id] = CommandProcess.StartThrough(launcher, _folder.Path,
+        return _running[container.Id] = CommandProcess.StartThrough(RolledOutHost.Through(program), _folder.Path,
             ["node", "--config", file, "--data", data, .. options, "--id", .. container.Nodes.Select(n => n.ToString())]);
     }
 
@@ -226,7 +225,7 @@ internal sealed class OperatedNetwork : IAsyncDisposable
             .SelectMany(r => Enumerable.Range(0, r.Count).Select(i => r.First + (ulong)i))];
         Assert.NotEmpty(acknowledged);
         foreach (NodeId validator in nodes.Where(n => n.Role == NodeRole.Validator))
-            Assert.Empty(acknowledged.Except(NoncesIn(validator)));
+            Assert.Empty(acknowledged.Except(NoncesIn(_folder[$"data/{validator}"], _files.Values.First().Experiment!)));
         return string.Join('\n', _drivers.Select(d => d.Figures()).Select(f => $"submitted {f.Submitted}, acknowledged {f.Acknowledged}, "
             + $"refused {f.Refused.Values.Sum()}, in {f.WindowSeconds:0} s; "
             + $"finality p50 {f.Finality.P50:0} ms, max {f.Finality.Max:0} ms"));
@@ -245,11 +244,11 @@ internal sealed class OperatedNetwork : IAsyncDisposable
     private string AddressesOf(IEnumerable<NodeId> nodes) =>
         string.Join(", ", nodes.Select(n => $"{{ node: {n}, at: \"127.0.0.1:{_ports[n]}\" }}"));
 
-    private List<ulong> NoncesIn(NodeId validator)
+    /// <summary>The nonces of the transactions in the log of a stopped validator.</summary>
+    public static List<ulong> NoncesIn(string folder, ExperimentDefinition experiment)
     {
-        ExperimentDefinition experiment = _files.Values.First().Experiment!;
         int size = (int)(experiment.Workload.TransactionSize + experiment.Crypto.SignatureSize).Bytes;
-        using var disk = StoppedNode.Open(_folder[$"data/{validator}"], TimeProvider.System);
+        using var disk = StoppedNode.Open(folder, TimeProvider.System);
         List<ulong> nonces = [];
         foreach (CommittedEntry entry in disk.CommittedLog(disk.Entries.Last().Index))
         {

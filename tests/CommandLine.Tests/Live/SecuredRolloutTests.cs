@@ -50,7 +50,7 @@ public sealed class SecuredRolloutTests
         })!;
         try
         {
-            await UntilAsync(client, new Uri("info", UriKind.Relative), "business-1", () => "the gateway answers");
+            await UntilAsync(client, new Uri("/q/health/live", UriKind.Relative), "UP", () => "the gateway answers");
             object transfer = new { fromAddress = 7, toAddress = 8, amount = 90 };
             using HttpResponseMessage refused = await client.PostAsJsonAsync("transactions", transfer);
             client.DefaultRequestHeaders.Authorization = new("Bearer", (await File.ReadAllTextAsync($"{root}/token")).Trim());

@@ -1,3 +1,4 @@
+using Aurigraph.Live.Endpoints;
 using Aurigraph.Live.Endpoints.Serving;
 using Microsoft.AspNetCore.Http;
 
@@ -21,7 +22,7 @@ public sealed class RouteTableTests
     public async Task A_request_reaches_the_handler_of_its_path_and_method(string method, string path, int status, string? id)
     {
         object? received = null;
-        RouteTable routes = new();
+        RouteTable routes = new(new ClientGuard(new EndpointSettings()));
         routes.MapPost("/things", http =>
         {
             http.Response.StatusCode = StatusCodes.Status202Accepted;

@@ -1,6 +1,8 @@
 using System.Security.Cryptography.X509Certificates;
 using Aurigraph.Experiment;
+using Aurigraph.Live.Crypto;
 using Aurigraph.Live.Network;
+using Aurigraph.Live.Transactions;
 using Aurigraph.Rollout.Credentials;
 using Aurigraph.Rollout.Tests.Running;
 using Aurigraph.Scenarios;
@@ -13,6 +15,8 @@ public sealed class RolloutCredentialsTests : IDisposable
     private const string Token = "a-token-with-$-and-\"quotes\"";
 
     private static readonly string[] Guards = ["token", "nodes.pem", "nodes.pem.key", "authority.pem"];
+
+    private static readonly string Far = WithServers.With("127.0.0.", "192.0.2.");
 
     private readonly DirectoryInfo _scratch = Directory.CreateTempSubdirectory("aurigraph-rollout-");
 
@@ -52,7 +56,7 @@ public sealed class RolloutCredentialsTests : IDisposable
             string variable = rollout.Yaml(file).Text("secrets", "nodes.pem.key", "environment");
             Assert.Contains($"\n{variable}=\"-----BEGIN PRIVATE KEY-----\\n", rollout.Files[folder + ".env"], StringComparison.Ordinal);
         }
-        Assert.Equal(["authority.pem"], rollout.Yaml("docker-compose.yml").List("services", "haproxy", "secrets"));
+        Assert.Equal(Guards[1..], rollout.Yaml("docker-compose.yml").List("services", "haproxy", "secrets"));
         Assert.Contains($"install -m 600 cluster.secret {string.Join(' ', Guards)} ", rollout.Files["hosts/a/start.sh"],
             StringComparison.Ordinal);
     }
@@ -120,11 +124,84 @@ public sealed class RolloutCredentialsTests : IDisposable
         Refused(TwoHosts.Text + Stated("hosts/a/"), "for validator-3");
     }
 
+    [Fact]
+    public void A_new_rollout_beyond_loopback_leaves_nothing_open_and_gives_the_secret_of_the_accounts_only_to_nodes()
+    {
+        SampleRollout rollout = Roll(Far);
+
+        Assert.All((string[])["", "hosts/a/", "hosts/b/"], folder => Assert.Null(NetworkExposure.Of(Rolled(folder))));
+        Assert.True(ClientTls.IsRequired(Rolled()));
+        Assert.Contains("bind 192.0.2.2:7500 ssl crt nodes.pem", rollout.Files["hosts/a/haproxy/haproxy.cfg"], StringComparison.Ordinal);
+        Assert.Equal([".env", "accounts.secret", "hosts/a/.env", "hosts/a/accounts.secret", "hosts/b/.env", "hosts/b/accounts.secret"],
+            Holding(rollout, rollout.Files["accounts.secret"].Trim()));
+        Assert.Equal([".env", "hosts/c/.env", "hosts/c/redis.pem.key", "redis.pem.key"],
+            Holding(rollout, rollout.Files["redis.pem.key"].Split('\n')[2]));
+    }
+
+    [Fact]
+    public void A_closed_rollout_stays_as_it_is_whether_it_is_repeated_from_its_source_or_from_its_own_scenario()
+    {
+        SampleRollout first = Roll(Far);
+
+        Assert.Equal(first.Files, Roll(Far).Files);
+        Assert.Equal(first.Files, Roll(first.Files["scenario.yaml"]).Files);
+    }
+
+    [Theory]
+    [InlineData(false, false)]
+    [InlineData(false, true)]
+    [InlineData(true, false)]
+    public void An_open_network_is_not_closed_unasked_and_keeps_its_keys_when_it_is(bool fromOwnScenario, bool losesFolder)
+    {
+        // As release 0.6.0 wrote it: no key says that it is open.
+        string own = Roll(Far.Replace("live: {", "live: { access: open,", StringComparison.Ordinal)).Files["scenario.yaml"]
+            .Replace("  access: open\n", "", StringComparison.Ordinal);
+        File.WriteAllText(In("scenario.yaml"), own);
+        if (losesFolder)
+            Directory.Delete(In(""), recursive: true);
+
+        Assert.Equal(own, Roll(fromOwnScenario || losesFolder ? own : Far).Files["scenario.yaml"]);
+        Assert.NotNull(NetworkExposure.Of(Rolled("hosts/a/"))!.Refusal);
+        foreach (ClientAccess access in (ClientAccess[])[ClientAccess.Closing, ClientAccess.Closed])
+        {
+            Roll(Far.Replace("live: {", $"live: {{ access: {access.ToString().ToLowerInvariant()},", StringComparison.Ordinal));
+            Roll(Far);
+            Assert.Equal((access, "token", null), (Rolled().Live.Access, Rolled().Live.Token, Rolled().Live.AccountSecret));
+        }
+    }
+
+    [Fact]
+    public void The_secret_of_the_accounts_is_neither_drawn_again_nor_replaced()
+    {
+        string other = Path.Combine(_scratch.FullName, "other.secret");
+        File.WriteAllText(other, SampleRollout.Secret);
+        Roll(Far);
+
+        Refused(Far.Replace("live: {", $"live: {{ accountSecret: '{other}',", StringComparison.Ordinal), "cannot change its keys");
+        File.Delete(In("accounts.secret"));
+        Refused(Far, "Restore accounts.secret");
+    }
+
+    [Requires("openssl")]
+    public async Task The_command_in_the_guide_prints_the_key_that_nodes_derive()
+    {
+        string command = Roll(Far).Files["README.md"].Split('`').Single(text => text.StartsWith("printf", StringComparison.Ordinal));
+        ExperimentDefinition rolled = Rolled();
+        using AccountKeys keys = AccountKeys.Of(rolled with { Live = rolled.Live with { AccountSecret = In("accounts.secret") } })!;
+
+        using ISigningKey printed =
+            keys.Scheme.SigningKey(Convert.FromHexString((await Tool.RunAsync("bash", In(""), "-c", command)).Said.Trim()));
+
+        Assert.Equal(keys.PublicKeyOf(7).ToArray(), printed.PublicKey.ToArray());
+    }
+
     private static IEnumerable<string> Holding(SampleRollout rollout, string text) =>
         rollout.Files.Where(f => f.Value.Contains(text, StringComparison.Ordinal)).Select(f => f.Key).Order(StringComparer.Ordinal);
 
     private string Stated(string folder) => $"live: {{ token: '{In("token")}', certificates: {{ certificate: '{In(folder + "nodes.pem")}', "
         + $"key: '{In(folder + "nodes.pem.key")}', authority: '{In("authority.pem")}' }} }}\n";
+
+    private ExperimentDefinition Rolled(string folder = "") => ScenarioReader.Read(In(folder + "scenario.yaml"), []).Experiment!;
 
     private string In(string path) => Path.Combine(_scratch.FullName, "rollout", path);
 

@@ -9,7 +9,7 @@ public sealed class PlacedGatewayTests
 
     [Fact]
     public void With_a_token_only_the_ports_for_clients_listen_on_the_address_of_the_host() => Assert.Equal(
-        ["127.0.0.1:7500", "192.0.2.3:7500", "127.0.0.1:7501", "127.0.0.1:7502", "127.0.0.1:7505", "192.0.2.3:7505"],
+        ["127.0.0.1:7501", "127.0.0.1:7502", "127.0.0.1:7500", "192.0.2.3:7500", "127.0.0.1:7505", "192.0.2.3:7505"],
         Settings(_rollout, "edge", "bind"));
 
     [Fact]
@@ -18,7 +18,7 @@ public sealed class PlacedGatewayTests
         var rollout = SampleRollout.Read(SmallOrder.With("live: { token: token }", ""));
 
         Assert.All(Settings(rollout, "edge", "bind"), bind => Assert.StartsWith("127.0.0.1:", bind, StringComparison.Ordinal));
-        Assert.EndsWith("add --secure.", Assert.Single(GatewayAccess.Of(rollout.Experiment)), StringComparison.Ordinal);
+        Assert.EndsWith("close the network.", Assert.Single(GatewayAccess.Of(rollout.Experiment)), StringComparison.Ordinal);
     }
 
     [Theory]

@@ -24,14 +24,17 @@ public sealed class KernelSettingsTests
     [InlineData("systemd", "4194304", "33554432", true, false)]
     [InlineData("compose", "33554432", "6291456", false, true)]
     [InlineData("systemd", "16777216", "16777216", false, false)]
-    public async Task Start_names_each_buffer_that_is_too_small(string way, string send, string receive, bool namesSend, bool namesReceive)
+    public async Task Start_refuses_and_names_each_buffer_that_is_too_small(
+        string way, string send, string receive, bool namesSend, bool namesReceive)
     {
         using var machine = new PretendMachine();
         Directory.CreateDirectory(machine["/proc/sys/net/ipv4"]);
         await File.WriteAllTextAsync(machine["/proc/sys/net/ipv4/tcp_wmem"], $"4096\t16384\t{send}\n");
         await File.WriteAllTextAsync(machine["/proc/sys/net/ipv4/tcp_rmem"], $"4096\t131072\t{receive}\n");
 
-        string said = await machine.StartsAsync(Far, "a", way);
+        if (namesSend || namesReceive)
+            await machine.RefusesAsync(Far, "a", way, "sysctl -p", "--any-buffers");
+        string said = await machine.StartsAsync(Far, "a", namesSend || namesReceive ? $"{way} --any-buffers" : way);
 
         Assert.Equal(namesSend, said.Contains($"tcp_wmem allows only {send}", StringComparison.Ordinal));
         Assert.Equal(namesReceive, said.Contains($"tcp_rmem allows only {receive}", StringComparison.Ordinal));

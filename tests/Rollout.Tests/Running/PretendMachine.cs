@@ -8,6 +8,7 @@ internal sealed class PretendMachine : IDisposable
     /// their folder. The owner of a folder is noted beside it.</summary>
     private const string StandIns = """
         for name in useradd getent aurigraph-sim prometheus haproxy timeout; do eval "$name() { :; }"; done
+        [[ ! -d $root/usr/local/bin ]] || unset -f aurigraph-sim
         id() { echo "${user:-0}"; }
         mount_of() { local path=${1#"$root"}; while [[ -n $path && -z ${mounts[$path]:-} ]]; do path=${path%/*}; done; echo "${path:-/}"; }
         df() { echo "${mounts[$(mount_of "$3")]} $(mount_of "$3")"; }
@@ -68,7 +69,7 @@ internal sealed class PretendMachine : IDisposable
         foreach (string file in written.Find("start.sh").Concat(written.Find("*.service")))
         {
             string text = await File.ReadAllTextAsync(file);
-            foreach (string tree in (string[])["/mnt/", "/etc/", "/var/lib/private", "/proc/"])
+            foreach (string tree in (string[])["/mnt/", "/etc/", "/var/lib/private", "/proc/", "/usr/local/bin"])
                 text = text.Replace(tree, this[tree], StringComparison.Ordinal);
             await File.WriteAllTextAsync(file, text);
         }

@@ -3,6 +3,10 @@ using System.Net.Sockets;
 using System.Text;
 using System.Text.RegularExpressions;
 using Aurigraph.Experiment;
+using Aurigraph.Live.Export;
+using Aurigraph.Live.Services;
+using Aurigraph.Live.Statuses;
+using Aurigraph.Rollout.Credentials;
 using Aurigraph.Rollout.Services;
 using Aurigraph.Rollout.Tests.Running;
 using Aurigraph.Scenarios;
@@ -71,6 +75,30 @@ public sealed partial class RealServersTests
         await HidesAsync(server, password);
     }
 
+    [Requires(Need.Postgres)]
+    public async Task Nodes_of_a_closed_rollout_log_in_to_PostgreSQL_only_if_its_certificate_is_the_issued_one()
+    {
+        using WrittenRollout written = Write("grpcPort: 9100", "access: closed");
+        PostgresSettings settings = Settings(written, "b").Postgres!;
+        string password = (await File.ReadAllTextAsync(written["postgres.password"])).Trim();
+        await using RunningUnit server = await RunningUnit.StartAsync(written, "b", "postgres");
+        await server.UntilItSaysAsync(Ready);
+
+        await VerifiesAsync(written, settings, async tried =>
+            await (await PostgresLogin.OpenAsync(tried, password, CancellationToken.None)).DisposeAsync());
+    }
+
+    [Requires("redis-server")]
+    public async Task Nodes_of_a_closed_rollout_log_in_to_Redis_only_if_its_certificate_is_the_issued_one()
+    {
+        using WrittenRollout written = Write("grpcPort: 9100", "access: closed");
+        RedisSettings settings = Settings(written, "a").Redis! with { PasswordFile = written["redis.password"] };
+        await using RunningUnit server = await RunningUnit.StartAsync(written, "c", "redis");
+        await server.UntilItListensAsync(new IPEndPoint(IPAddress.Parse(settings.Address.Host), settings.Address.Port));
+
+        await VerifiesAsync(written, settings, tried => RedisStatuses.CheckAsync(tried, "cluster"));
+    }
+
     [Requires("jaeger")]
     public async Task Jaeger_opens_no_port_that_its_settings_do_not_name()
     {
@@ -101,6 +129,19 @@ public sealed partial class RealServersTests
         foreach (string script in (string[])["postgres.sh", "redis.sh"])
             Assert.Equal((2, "empty does not hold a password: expected 64 hexadecimal digits.\n"),
                 await Tool.RunAsync("bash", written["."], script, RunningUnit.NewAddress(), "empty", "."));
+    }
+
+    private static async Task VerifiesAsync<T>(WrittenRollout written, T settings, Func<T, Task> logIn)
+        where T : ServerSettings
+    {
+        await File.WriteAllTextAsync(written["other.pem"], ClusterAuthority.Create(TimeProvider.System.GetUtcNow()).Certificate);
+
+        await logIn(settings with { AuthorityFile = written[settings.AuthorityFile!] });
+        foreach (string? other in (string?[])[written["other.pem"], null])
+        {
+            ServiceException refusal = await Assert.ThrowsAsync<ServiceException>(() => logIn(settings with { AuthorityFile = other }));
+            Assert.Contains("cannot be verified", refusal.Message, StringComparison.Ordinal);
+        }
     }
 
     private static WrittenRollout Write(string old = "live:", string changed = "live:")

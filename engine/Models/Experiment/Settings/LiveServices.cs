@@ -20,6 +20,29 @@ public sealed record LiveServices
 
     /// <summary>The gRPC port of the first node that admits transactions. The others follow, one port each. Null without gRPC.</summary>
     public int? GrpcPort { get; init; }
+
+    /// <summary>These settings in a network with some access. A closed one verifies its servers beyond loopback, unless a key says
+    /// otherwise.</summary>
+    public LiveServices Under(ClientAccess? access)
+    {
+        return access == ClientAccess.Closed ? this with { Postgres = Verified(Postgres), Redis = Verified(Redis) } : this;
+
+        static T? Verified<T>(T? server)
+            where T : ServerSettings =>
+            server is { Tls: null } && !NodeAddress.IsLoopback(server.Address.Host) ? server with { Tls = true } : server;
+    }
+}
+
+/// <summary>A server that nodes log in to.</summary>
+/// <param name="Address">Its host and port.</param>
+/// <param name="PasswordFile">File with the password; null for none.</param>
+public abstract record ServerSettings(NodeAddress Address, string? PasswordFile)
+{
+    /// <summary>Whether nodes demand TLS, and verify the server's certificate and name; null if no key says, which counts as no.</summary>
+    public bool? Tls { get; init; }
+
+    /// <summary>File with the authority that signed the server's certificate; null for the authorities of the system.</summary>
+    public string? AuthorityFile { get; init; }
 }
 
 /// <summary>A PostgreSQL database for the export.</summary>
@@ -29,6 +52,7 @@ public sealed record LiveServices
 /// <param name="PasswordFile">File with the user's password; null for none.</param>
 /// <param name="Node">The slim node that exports; none for the first one that receives bodies.</param>
 public sealed record PostgresSettings(NodeAddress Address, string Database, string User, string? PasswordFile, NodeId Node)
+    : ServerSettings(Address, PasswordFile)
 {
     /// <summary>The node that exports in a deployment; none if it has no slim node that receives bodies.</summary>
     public NodeId ExporterIn(Deployment deployment) => Node.IsNone ? Archivists(deployment).FirstOrDefault(NodeId.None) : Node;
@@ -41,4 +65,4 @@ public sealed record PostgresSettings(NodeAddress Address, string Database, stri
 /// <summary>A Redis server.</summary>
 /// <param name="Address">Its host and port.</param>
 /// <param name="PasswordFile">File with its password; null for none.</param>
-public sealed record RedisSettings(NodeAddress Address, string? PasswordFile);
+public sealed record RedisSettings(NodeAddress Address, string? PasswordFile) : ServerSettings(Address, PasswordFile);

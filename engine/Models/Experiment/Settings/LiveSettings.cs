@@ -55,8 +55,20 @@ public sealed record LiveSettings
     /// <summary>File with the secret that nodes and drivers prove to each other; null for none.</summary>
     public string? Secret { get; init; }
 
-    /// <summary>File with the token that HTTP clients need to submit transactions; null if none is needed.</summary>
+    /// <summary>File with the token that clients need to submit transactions and to read the ledger; null if none is needed.</summary>
     public string? Token { get; init; }
+
+    /// <summary>File with the secret from which the keys of the accounts follow; null if they follow from the seed.</summary>
+    public string? AccountSecret { get; init; }
+
+    /// <summary>Who may use the network; null if the scenario does not say. The credentials that it names then apply.</summary>
+    public ClientAccess? Access { get; init; }
+
+    /// <summary>Whether <see cref="Access"/> calls for a token and certificates.</summary>
+    public bool NeedsCredentials => Access is ClientAccess.Closed or ClientAccess.Closing;
+
+    /// <summary>Whether peers may do without certificates. The secret then keeps strangers out, so there must be one.</summary>
+    public bool TakesPlainPeers => Access == ClientAccess.Closing && Secret is not null;
 
     /// <summary>The newest protocol version that the nodes speak, within <see cref="ProtocolVersions"/>; null for the newest of the
     /// release.</summary>
@@ -71,7 +83,10 @@ public sealed record LiveSettings
     /// <summary>Why nodes must not listen with these settings, as a clause with a remedy; null if they may.</summary>
     /// <param name="who">The subject of the clause, such as the name of a node.</param>
     public string? ExposureOf(string who) =>
-        Certificates is not null || Secret is not null || IPAddress.IsLoopback(IPAddress.Parse(Listen)) ? null
+        NeedsCredentials && (Token is null || Certificates is null)
+            ? $"{who} cannot follow `live.access` without a token and certificates. Set `live.token` and `live.certificates`, or let "
+                + "`rollout` generate them."
+        : Certificates is not null || Secret is not null || IPAddress.IsLoopback(IPAddress.Parse(Listen)) ? null
         : $"{who} would listen on {Listen}, where anyone could join the cluster. Set `live.secret` to a file with the output of "
             + "`openssl rand -hex 32`, the same for all nodes; or set `live.certificates`, or listen on 127.0.0.1.";
 }
@@ -79,7 +94,12 @@ public sealed record LiveSettings
 /// <summary>The address of a node.</summary>
 /// <param name="Host">Host name or IP address.</param>
 /// <param name="Port">The first of its ports.</param>
-public sealed record NodeAddress(string Host, int Port);
+public sealed record NodeAddress(string Host, int Port)
+{
+    /// <summary>Whether an address or a name means the machine itself.</summary>
+    public static bool IsLoopback(string host) => IPAddress.TryParse(host, out IPAddress? address)
+        ? IPAddress.IsLoopback(address) : host.Equals("localhost", StringComparison.OrdinalIgnoreCase);
+}
 
 /// <summary>Files of a machine's certificate, in PEM format.</summary>
 /// <param name="Certificate">The certificate.</param>

@@ -1,4 +1,3 @@
-using System.Net;
 using Aurigraph.Experiment;
 using Aurigraph.Rollout.Gateway;
 using Aurigraph.Rollout.Services;
@@ -29,9 +28,9 @@ public static class AddressPlan
         return [.. nodes.Select((n, i) => new PlannedAddress(n.Node, n.Container, BasePort + (i * PlannedAddress.PortsPerNode)))];
     }
 
-    /// <summary>Whether an address or a name means the machine itself.</summary>
-    internal static bool IsLoopback(string host) => IPAddress.TryParse(host, out IPAddress? address)
-        ? IPAddress.IsLoopback(address) : host.Equals("localhost", StringComparison.OrdinalIgnoreCase);
+    /// <summary>Whether other machines can reach a host of a deployment.</summary>
+    internal static bool IsBeyondLoopback(Deployment deployment) =>
+        deployment.Hosts.Any(h => h.Address is { } address && !NodeAddress.IsLoopback(address));
 
     /// <summary>Gives an experiment whose clients need gRPC a first port for it, unless it has one: the gateway must know it.</summary>
     internal static ExperimentDefinition WithClientPorts(ExperimentDefinition experiment)

@@ -15,15 +15,16 @@ internal static class LiveSection
     private const string Everywhere = "0.0.0.0";
 
     /// <summary>Adds the section to a resolved scenario, in place of an existing one. Of the rollout's own settings, it takes the name
-    /// of the cluster, the token and the certificates.</summary>
+    /// of the cluster, the access and the credentials.</summary>
     public static string Put(
         string resolvedYaml, LiveSettings own, IReadOnlyList<PlannedAddress> addresses, LiveServices services, string listen = Everywhere)
     {
         Section live = new(own.Cluster, listen, AddressPlan.BasePort, SecretFiles.Path, own.Token,
+            own.AccountSecret, own.Access?.ToString().ToLowerInvariant(),
             Certificates: own.Certificates is { } files
                 ? new Pairs { ["certificate"] = files.Certificate, ["key"] = files.PrivateKey, ["authority"] = files.Authority } : null,
             Postgres: services.Postgres is { } postgres ? Database(postgres) : null,
-            Redis: services.Redis is { } redis ? new Server(At(redis.Address), redis.PasswordFile) : null,
+            Redis: services.Redis is { } redis ? Login(redis) : null,
             Jaeger: services.Jaeger is { } jaeger ? new Server(At(jaeger), Password: null) : null,
             services.GrpcPort,
             [.. addresses.Select(address => new Pairs { ["node"] = address.Node.ToString(), ["at"] = address.Text })]);
@@ -34,7 +35,10 @@ internal static class LiveSection
         return Without(resolvedYaml) + YamlText.ForScenario(new Scenario(live)) + string.Concat(held);
     }
 
-    private static Server Database(PostgresSettings postgres) => new(At(postgres.Address), postgres.PasswordFile)
+    private static Server Login(ServerSettings server) =>
+        new(At(server.Address), server.PasswordFile) { Tls = server.Tls, Authority = server.AuthorityFile };
+
+    private static Server Database(PostgresSettings postgres) => Login(postgres) with
     {
         Database = postgres.Database,
         User = postgres.User,
@@ -61,8 +65,9 @@ internal static class LiveSection
 
     private sealed record Scenario(Section Live);
 
-    private sealed record Section(string Cluster, string Listen, int BasePort, string Secret, string? Token, Pairs? Certificates,
-        Server? Postgres, Server? Redis, Server? Jaeger, int? GrpcPort, IReadOnlyList<Pairs> Addresses);
+    private sealed record Section(string Cluster, string Listen, int BasePort, string Secret, string? Token, string? AccountSecret,
+        string? Access, Pairs? Certificates, Server? Postgres, Server? Redis, Server? Jaeger, int? GrpcPort,
+        IReadOnlyList<Pairs> Addresses);
 
     private sealed record Server(string At, string? Password) : IOneLine
     {
@@ -71,5 +76,9 @@ internal static class LiveSection
         public string? User { get; init; }
 
         public string? Node { get; init; }
+
+        public bool? Tls { get; init; }
+
+        public string? Authority { get; init; }
     }
 }

@@ -35,7 +35,8 @@ internal sealed record ComposeFile(
         {
             bool admits = container.Role == experiment.Workload.SubmitTo;
             List<PlannedAddress> nodes = [.. addresses.Where(a => a.Host == container.Id)];
-            file.Services.Add(container.Id, NodeContainers.OnBridge(container, nodes, servers, admits) with { Sysctls = kernel });
+            file.Services.Add(container.Id,
+                NodeContainers.OnBridge(container, nodes, servers, admits, experiment.Live.Access) with { Sysctls = kernel });
         }
         file.Add(InfrastructureServices.OnBridge(experiment));
         file.Add(servers.Started.Select(service => (service.Name, ServiceContainers.OnBridge(servers, service))));

@@ -19,7 +19,8 @@ internal static class NodeContainers
     private const int OpenFilesMax = 65_536;
 
     /// <summary>A container in the combined file. If its nodes admit transactions, drivers can reach their peer ports.</summary>
-    public static ServiceDefinition OnBridge(Container container, IReadOnlyList<PlannedAddress> nodes, ServicePlan servers, bool admits)
+    public static ServiceDefinition OnBridge(
+        Container container, IReadOnlyList<PlannedAddress> nodes, ServicePlan servers, bool admits, ClientAccess? access)
     {
         Pairs labels = new() { ["aurigraph.role"] = RoleName.Of(container.Role) };
         if (container.Host is { } host)
@@ -28,7 +29,10 @@ internal static class NodeContainers
             labels.Add("aurigraph.region", region);
         IEnumerable<int> ports = nodes.SelectMany(n => admits ? (int[])[n.PeerPort, n.HttpPort] : [n.HttpPort])
             .Concat(nodes.Select(n => n.GrpcPort).OfType<int>());
-        return Of(container, nodes, servers, folder: null).OnBridge(ports) with { Hostname = container.Id, Labels = labels };
+        ServiceDefinition service = Of(container, nodes, servers, folder: null).OnBridge(ports);
+        // Nodes listen on all interfaces here, but only this machine reaches them. The scenario must not say so: users copy it to hosts.
+        string[] consent = access is null ? ["--set", "live.access=open"] : [];
+        return service with { Hostname = container.Id, Labels = labels, Command = ["node", .. consent, .. service.Command!.Skip(1)] };
     }
 
     /// <summary>A container in the file of its host.</summary>

@@ -39,7 +39,7 @@ internal static class ServiceContainers
         {
             // Both images have a user with the name of their program.
             User = service.Name,
-            Secrets = [password.Service],
+            Secrets = [.. plan.CredentialsOf(service).Select(credential => credential.Name)],
             Entrypoint = ["bash", file, listen, password.InContainer],
         };
         if (!service.IsPostgres)

@@ -14,7 +14,7 @@ public static class GatewayAccess
     public static IReadOnlyList<string> Urls(ExperimentDefinition experiment)
     {
         ArgumentNullException.ThrowIfNull(experiment);
-        string scheme = experiment.Workload.UsesTls ? "https" : "http";
+        string scheme = ClientTls.IsUsed(experiment) ? "https" : "http";
         return [.. PlacedGateway.Of(experiment).Where(g => g.IsOpen).Select(g => $"{scheme}://{g.Address}:{GatewayPorts.Http}")];
     }
 
@@ -27,9 +27,9 @@ public static class GatewayAccess
         IReadOnlyList<PlacedGateway> gateways = PlacedGateway.Of(experiment);
         string subject = gateways.Count > 1 ? "The gateways listen" : "The gateway listens";
         if (gateways.Count == 0)
-            return [$"{subject} only on loopback. For clients on other machines, give each host an address, and use --secure."];
+            return [$"{subject} only on loopback. For clients on other machines, give each host an address."];
         if (!gateways[0].IsOpen)
-            return [$"{subject} only on loopback, because there is no token. For clients on other machines, add --secure."];
+            return [$"{subject} only on loopback, because there is no token. For clients on other machines, close the network."];
         bool hasGrpc = AddressPlan.WithClientPorts(experiment).Live.Services.GrpcPort is not null;
         string where = $"Clients connect to {string.Join(" or ", Urls(experiment))}"
             + (hasGrpc ? $", and for gRPC to port {GatewayPorts.Grpc} there." : ".");

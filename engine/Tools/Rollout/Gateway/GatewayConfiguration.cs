@@ -77,21 +77,14 @@ internal sealed class GatewayConfiguration
             throw new RolloutException(
                 "No node admits transactions, so clients have nothing to connect to. " +
                 "Add containers of the role that `workload.submitTo` names to the deployment.");
-        List<PlannedAddress> business = [.. addresses.Where(a => a.Node.Role == NodeRole.Business)];
-        bool readersAdmit = business.Count == 0 || _experiment.Workload.SubmitTo == NodeRole.Business;
-        bool sharesStatuses = _experiment.Live.Services.Redis is not null
-            || StartedService.Of(_experiment.Deployment).Any(s => s.Name == StartedService.Redis.Name);
         Head();
-        Frontends((sharesStatuses ? "" : $"use_backend statuses if {AsksForStatus}\n    ")
-            + (readersAdmit ? "" : $"use_backend transactions if {{ path_beg {Transactions} }}\n    "));
-        Backend("business", "http", business.Count > 0 ? business : admitting, a => a.HttpPort);
-        if (!readersAdmit)
-            Backend("transactions", "http", admitting, a => a.HttpPort);
-        _text.Append(StatusTable);
-        if (sharesStatuses)
-            _text.Append($"    stick match path,field(5,/),lower if {AsksForStatus}\n");
+        Frontends();
+        if (_experiment.Live.Certificates is not { } files)
+            Readers("", ForClients(GatewayPorts.Http), addresses, encrypts: false);
+        else if (ClientTls.IsRequired(_experiment))
+            Readers("", ForClients(GatewayPorts.Http, $" ssl crt {files.Certificate}"), addresses, encrypts: true);
         else
-            Statuses(readersAdmit ? "business" : "transactions", admitting);
+            ReadersWithAndWithoutTls(files, addresses);
         _text.Append("\n# A driver names the node that it expects, and every other node refuses it. So there is only one.");
         Backend("admission", "tcp", [admitting[0]], a => a.PeerPort);
         if (_experiment.Live.Services.GrpcPort is not null)
@@ -135,15 +128,69 @@ internal sealed class GatewayConfiguration
             """)).Append(IsOnHost ? "" : Resolvers);
     }
 
-    private void Frontends(string routing)
+    /// <summary>One port takes both, so that clients can move to TLS one by one. While a network is being closed, some nodes have no
+    /// certificate yet, so plain text stays plain.</summary>
+    private void ReadersWithAndWithoutTls(CertificateFiles files, IReadOnlyList<PlannedAddress> addresses)
     {
-        string tls = _experiment.Workload.UsesTls && _experiment.Live.Certificates is { } files ? $" ssl crt {files.Certificate}" : "";
-        _text.Append(Invariant($$"""
-            frontend readers
-                mode http
-                {{ForClients(GatewayPorts.Http, tls)}}
-                {{routing}}default_backend business
+        string inner = $"abns@aurigraph-{_placed?.Private ?? "bridge"}";
+        _text.Append($$"""
 
+            # Tells TLS from plain text by the first byte, and passes the connection on within this process.
+            frontend entrance
+                mode tcp
+                {{ForClients(GatewayPorts.Http)}}
+                tcp-request inspect-delay 60s
+                tcp-request content accept if { req.len gt 0 }
+                use_backend with-tls if { req.payload(0,1) -m bin 16 }
+                default_backend without-tls
+
+            backend with-tls
+                mode tcp
+                server readers {{inner}}-tls
+
+            backend without-tls
+                mode tcp
+                server readers {{inner}}-plain
+
+            """);
+        string tls = $"bind {inner}-tls ssl crt {files.Certificate}", plain = $"bind {inner}-plain";
+        bool isClosing = _experiment.Live.Access == ClientAccess.Closing;
+        Readers("", isClosing ? tls : $"{tls}\n    {plain}", addresses, encrypts: true);
+        if (isClosing)
+            Readers("-plain", plain, addresses, encrypts: false);
+    }
+
+    /// <summary>A frontend for HTTP, and its backends. All their names end with the suffix.</summary>
+    private void Readers(string suffix, string binds, IReadOnlyList<PlannedAddress> addresses, bool encrypts)
+    {
+        List<PlannedAddress> admitting = [.. addresses.Where(a => a.Node.Role == _experiment.Workload.SubmitTo)];
+        List<PlannedAddress> business = [.. addresses.Where(a => a.Node.Role == NodeRole.Business)];
+        bool readersAdmit = business.Count == 0 || _experiment.Workload.SubmitTo == NodeRole.Business;
+        bool sharesStatuses = _experiment.Live.Services.Redis is not null
+            || StartedService.Of(_experiment.Deployment).Any(s => s.Name == StartedService.Redis.Name);
+        string routing = (sharesStatuses ? "" : $"use_backend statuses{suffix} if {AsksForStatus}\n    ")
+            + (readersAdmit ? "" : $"use_backend transactions{suffix} if {{ path_beg {Transactions} }}\n    ");
+        _text.Append($"""
+
+            frontend readers{suffix}
+                mode http
+                {binds}
+                {routing}default_backend business{suffix}
+
+            """);
+        Backend($"business{suffix}", "http", business.Count > 0 ? business : admitting, a => a.HttpPort, encrypts);
+        if (!readersAdmit)
+            Backend($"transactions{suffix}", "http", admitting, a => a.HttpPort, encrypts);
+        _text.Append(StatusTable);
+        if (sharesStatuses)
+            _text.Append($"    stick match path,field(5,/),lower if {AsksForStatus}\n");
+        else
+            Statuses($"statuses{suffix}", (readersAdmit ? "business" : "transactions") + suffix, admitting, encrypts);
+    }
+
+    private void Frontends()
+    {
+        _text.Append(Invariant($$"""
             frontend clients
                 mode tcp
                 bind {{Listen}}:{{GatewayPorts.Clients}}
@@ -187,12 +234,12 @@ internal sealed class GatewayConfiguration
             """);
     }
 
-    private void Statuses(string admitted, List<PlannedAddress> admitting)
+    private void Statuses(string name, string admitted, List<PlannedAddress> admitting, bool encrypts)
     {
         _text.Append($"""
 
             # Another node would say that the transaction does not exist. So the question stays with its node, also if that is down.
-            backend statuses
+            backend {name}
                 mode http
                 balance roundrobin
                 option persist
@@ -202,7 +249,10 @@ internal sealed class GatewayConfiguration
 
             """);
         foreach (PlannedAddress node in admitting)
-            _text.Append(Invariant($"    server {node.Node} {node.Host}:{node.HttpPort} track {admitted}/{node.Node}{TlsTo(node)}\n"));
+        {
+            string tls = encrypts ? TlsTo(node) : "";
+            _text.Append(Invariant($"    server {node.Node} {node.Host}:{node.HttpPort} track {admitted}/{node.Node}{tls}\n"));
+        }
     }
 
     private void Grpc(List<PlannedAddress> admitting)
@@ -220,15 +270,15 @@ internal sealed class GatewayConfiguration
             """));
         // Dead nodes have the fewest connections. With two of them, retries would go from one to the other until the checks fail.
         string observing = admitting.Count > 2 ? Invariant($" observe layer4 error-limit {GatewayChecks.Failures} on-error mark-down") : "";
-        Backend("grpc-nodes", "tcp", admitting, a => a.GrpcPort!.Value, balance: "leastconn", observing);
+        Backend("grpc-nodes", "tcp", admitting, a => a.GrpcPort!.Value, encrypts: false, balance: "leastconn", observing);
         _text.Append("    timeout server 1h\n");
     }
 
     /// <summary>The nodes of a container or host die together, and other requests move the round robin on. So there are more retries
     /// than nodes.</summary>
     private void Backend(
-        string name, string mode, List<PlannedAddress> nodes, Func<PlannedAddress, int> port, string balance = "roundrobin",
-        string observing = "")
+        string name, string mode, List<PlannedAddress> nodes, Func<PlannedAddress, int> port, bool encrypts = false,
+        string balance = "roundrobin", string observing = "")
     {
         _text.Append(Invariant($"""
 
@@ -245,12 +295,12 @@ internal sealed class GatewayConfiguration
             """));
         foreach (PlannedAddress node in nodes)
         {
-            string tls = mode is "http" ? TlsTo(node) : "";
+            string tls = encrypts ? TlsTo(node) : "";
             _text.Append(Invariant($"    server {node.Node} {node.Host}:{port(node)} port {node.HttpPort}{tls}\n"));
         }
     }
 
-    /// <summary>Requests carry the token, so they are encrypted whenever the nodes have certificates.</summary>
+    /// <summary>Requests carry the token, so the gateway makes sure that it talks to the node.</summary>
     private string TlsTo(PlannedAddress node) =>
-        _experiment.Live.Certificates is { } files ? $" ssl verify required ca-file {files.Authority} verifyhost {node.Node}" : "";
+        $" ssl verify required ca-file {_experiment.Live.Certificates!.Authority} verifyhost {node.Node}";
 }

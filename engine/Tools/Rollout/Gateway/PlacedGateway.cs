@@ -1,5 +1,4 @@
 using Aurigraph.Experiment;
-using Aurigraph.Rollout.Addresses;
 using Aurigraph.Rollout.Hosts;
 
 namespace Aurigraph.Rollout.Gateway;
@@ -34,7 +33,7 @@ internal sealed record PlacedGateway(string Host, string Address, string Private
         Host monitor = HostPlan.MonitorOf(deployment);
         List<Host> hosts = [.. deployment.Hosts.Where(h => deployment.Gateways.Any(g => g.Host == h.Id)).DefaultIfEmpty(monitor)];
         // Hosts with addresses of loopback are one machine, where several gateways cannot share a port of 127.0.0.1.
-        bool shareMachine = hosts.Count > 1 && AddressPlan.IsLoopback(monitor.Address!);
+        bool shareMachine = hosts.Count > 1 && NodeAddress.IsLoopback(monitor.Address!);
         return [.. hosts.Select(host => new PlacedGateway(host.Id, host.Address!, shareMachine ? host.Address! : HostFiles.Loopback,
             IsOpen: experiment.Live.Token is not null, ScrapedFrom: host.Id == monitor.Id ? null : monitor.Address))];
     }

@@ -1,4 +1,4 @@
-using Aurigraph.Rollout.Addresses;
+using Aurigraph.Experiment;
 
 namespace Aurigraph.Rollout.Hosts;
 
@@ -71,7 +71,7 @@ internal static class EarlierDataSteps
         IEnumerable<string> folders = host.Experiment.Deployment.Hosts.Where(other => other.Id != host.Id)
             .SelectMany(other => DataDisk.Of(host.Experiment.Deployment, other))
             .SelectMany(disk => disk.Containers.Select(c => $"{disk.Path ?? SystemdUnits.StateFolder}/{host.NameOf(c.Id)}"));
-        return AddressPlan.IsLoopback(host.Address) ? containers.Concat(folders) : containers;
+        return NodeAddress.IsLoopback(host.Address) ? containers.Concat(folders) : containers;
     }
 
     private static string SearchFunction(HostPlan host)

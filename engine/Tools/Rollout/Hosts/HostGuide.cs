@@ -1,3 +1,4 @@
+using Aurigraph.Experiment;
 using Aurigraph.Rollout.Gateway;
 using Aurigraph.Rollout.Text;
 using Aurigraph.Units;
@@ -31,7 +32,7 @@ internal static class HostGuide
         bash stop.sh compose         # or: sudo bash stop.sh systemd. Keeps the data
         ```
 
-        **Nodes listen on the address of their host.** Whoever reaches it can read their state, so use a private network or a firewall.
+        Nodes listen on the address of their host. Whoever reaches it can read their health and their metrics.
         {Encryption(hosts[0])}
 
         {Disks(hosts)}{Clients(hosts[0])}
@@ -88,8 +89,8 @@ internal static class HostGuide
         if (host.Gateways.Count > 1)
             points.Add("Without Redis, ask for the status of a transaction at the gateway that took it. Another one may answer 404.");
         if (host.Gateways[0].IsOpen)
-            points.Add("Submitting needs the token. Reading does not, so let only your clients through the firewall.");
-        if (host.Gateways[0].IsOpen && host.Experiment.Workload.UsesTls)
+            points.Add("Clients send the token to submit and to read. Health checks and metrics need none.");
+        if (host.Gateways[0].IsOpen && ClientTls.IsUsed(host.Experiment))
             points.Add("Generated certificates name the address of each gateway. For another DNS name, use your own certificates.");
         points.Add($"The ports {GatewayPorts.Clients} to {GatewayPorts.Grafana} (drivers, statistics, Prometheus and Grafana) listen only "
             + "on loopback.");
@@ -99,7 +100,7 @@ internal static class HostGuide
     }
 
     private static string Encryption(HostPlan host) => host.Experiment.Live.Certificates is null
-        ? "Transactions travel between hosts without encryption. `rollout --secure` generates certificates and a token."
+        ? "Transactions travel between hosts without encryption."
         : "Nodes speak TLS with each other.";
 
     private static string Programs(IReadOnlyList<HostPlan> hosts) => string.Concat(hosts.SelectMany(h => h.Started).Select(s =>

@@ -31,15 +31,15 @@ internal sealed record HostPlan(
     /// <summary>The servers that it runs.</summary>
     public IReadOnlyList<StartedService> Started => [.. Servers.Started.Where(s => s.Host == Id)];
 
-    /// <summary>Whether it gets the token and certificates: it does if it has nodes or a gateway.</summary>
+    /// <summary>Whether it gets a certificate: it does if it has nodes or a gateway.</summary>
     public bool NeedsGuards => Gateway is not null || Containers.Count > 0;
 
     /// <summary>The token, certificates and passwords that it needs. It gets no others.</summary>
     public IReadOnlyList<CredentialFile> Credentials =>
     [
-        .. NeedsGuards ? CredentialFile.OfNodes(Experiment.Live) : [],
-        .. Servers.Passwords.Where(
-            p => Started.Any(s => s.Name == p.Service) || Containers.Any(c => p.Containers.Contains(c.Container.Id))),
+        .. Servers.Credentials.Intersect([
+            .. Containers.SelectMany(c => Servers.CredentialsOf(c.Container)), .. Started.SelectMany(Servers.CredentialsOf),
+            .. Gateway is null ? [] : CredentialFile.OfGateway(Experiment)]),
     ];
 
     /// <summary>Its folder within the rollout.</summary>

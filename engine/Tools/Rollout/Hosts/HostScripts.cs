@@ -20,7 +20,7 @@ internal static class HostScripts
 
     private static readonly string Usage =
         Invariant($"usage: bash start.sh compose|systemd [SECONDS to wait, {WaitSeconds} by default] ")
-        + $"[{DiskSteps.Override}] [{EarlierDataSteps.Override}]";
+        + $"[{DiskSteps.Override}] [{EarlierDataSteps.Override}] [{KernelSettings.Override}]";
 
     /// <summary>The scripts, with their paths within the folder of the host.</summary>
     public static IEnumerable<RolloutFile> Of(HostPlan host)
@@ -66,8 +66,16 @@ internal static class HostScripts
               logs="docker compose logs"
             else
               for program in {{string.Join(' ', programs)}}; do
-                {{SystemdPath}} command -v "$program" > /dev/null \
+                found=$({{SystemdPath}} command -v "$program") \
                   || refuse "systemd would not find $program. Install it in /usr/local/bin, for all users."
+                # Units run as users of their own, who must get through every folder above the program, also behind a link.
+                [[ $found != /* ]] || for place in "$found" "$(realpath "$found")"; do
+                  while [[ $place == /?* ]]; do
+                    [[ $(stat -L -c %A "$place") == *[xt] ]] || refuse "Units could not run $program: $place is closed to other users.
+            Run chmod o+rx $place, or install $program in a folder for all users."
+                    place=${place%/*}
+                  done
+                done
               done{{(host.Started.Any(s => s.IsPostgres) ? FindPostgres : "")}}{{DiskSteps.FoldersForSystemd(host)}}
               install -d -m 755 {{host.InstalledFolder}}
               install -m 644 {{string.Join(' ', files)}} {{host.InstalledFolder}}
@@ -92,11 +100,12 @@ internal static class HostScripts
     }
 
     private static string Arguments => Invariant($$"""
-        seconds={{WaitSeconds}} any_disk='' without_data=''
+        seconds={{WaitSeconds}} any_disk='' without_data='' any_buffers=''
         for word in "${@:2}"; do
           case $word in
             {{DiskSteps.Override}}) any_disk=yes ;;
             {{EarlierDataSteps.Override}}) without_data=yes ;;
+            {{KernelSettings.Override}}) any_buffers=yes ;;
             *) seconds=$word ;;
           esac
         done

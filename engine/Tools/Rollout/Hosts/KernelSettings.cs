@@ -5,11 +5,14 @@ using static System.FormattableString;
 namespace Aurigraph.Rollout.Hosts;
 
 /// <summary>The settings of the kernel in a rollout. Everything here is empty if Linux's default TCP buffers are enough. The start script
-/// only checks the settings, because they apply to every program on the host.</summary>
+/// refuses smaller buffers, but does not change them, because they apply to every program on the host.</summary>
 internal static class KernelSettings
 {
     /// <summary>Path within the rollout, and within the folder of a host.</summary>
     public const string Path = "sysctl.conf";
+
+    /// <summary>The option of the start script that turns its refusal into a warning.</summary>
+    public const string Override = "--any-buffers";
 
     /// <summary>The file for /etc/sysctl.d.</summary>
     public static IEnumerable<RolloutFile> Files(TcpBuffers? buffers) => buffers is null ? []
@@ -24,7 +27,7 @@ internal static class KernelSettings
         return settings;
     }
 
-    /// <summary>The step of the start script, which begins with a line break.</summary>
+    /// <summary>The step of the start script, which begins with a line break. It reads the variable <c>any_buffers</c>.</summary>
     public static string Check(HostPlan host) => host.Buffers is not { } buffers ? "" : Invariant($$"""
 
 
@@ -33,10 +36,13 @@ internal static class KernelSettings
           limit=$(cut -f 3 "/proc/sys/${key//.//}") || limit=0
           (( limit >= {{buffers.LeastBytes}} )) || small+="${small:+ and }$key allows only $limit"
         done
-        [[ -z $small ]] || warn "{{host.Id}}: the load needs TCP buffers of {{buffers.LeastBytes}} bytes, but $small.
+        answer=refuse
+        [[ -z $any_buffers ]] || answer=warn
+        [[ -z $small ]] || $answer "{{host.Id}}: the load needs TCP buffers of {{buffers.LeastBytes}} bytes, but $small.
         {{buffers.Cause}}
-        Run this as root in $PWD, and then restart the nodes:
-        {{Command(host.Experiment)}}"
+        Run this as root in $PWD, and then start the nodes anew:
+        {{Command(host.Experiment)}}
+        To start with the small buffers, for example for a trial, add {{Override}}."
         """);
 
     /// <summary>The section of a README.md.</summary>
@@ -50,6 +56,8 @@ internal static class KernelSettings
         ```
         {Command(experiment)}
         ```
+
+        `start.sh` refuses to start with smaller buffers, unless you add `{Override}`.
 
 
         """.ReplaceLineEndings("\n");

@@ -67,11 +67,11 @@ internal static class SystemdUnits
             return Unit(host, service.Name, $"{JaegerSettings.Program} --config {host.InstalledFolder}/{service.FilePath}", limits,
                 [.. JaegerSettings.Variables(service).Select(v => $"Environment={v.Name}={v.Value}")]);
         string command = $"bash {host.InstalledFolder}/{service.FilePath} {host.Address} {password.InUnit}";
-        string credential = Credential(host, password.Path);
+        List<string> credentials = [.. host.Servers.CredentialsOf(service).Select(file => Credential(host, file.Path))];
         // After SIGTERM, PostgreSQL would wait for its clients to leave. It stops its other processes itself.
         return service.IsPostgres
-            ? Unit(host, service.Name, command + " ${STATE_DIRECTORY}", limits, [credential, "KillSignal=SIGINT", "KillMode=mixed"])
-            : Unit(host, service.Name, command, limits, [credential]);
+            ? Unit(host, service.Name, command + " ${STATE_DIRECTORY}", limits, [.. credentials, "KillSignal=SIGINT", "KillMode=mixed"])
+            : Unit(host, service.Name, command, limits, credentials);
     }
 
     /// <summary>Only root can read a secret; systemd hands the user of the unit a copy.</summary>

@@ -2,6 +2,7 @@ using System.Diagnostics;
 using System.Net.Http;
 using System.Text.Json.Nodes;
 using Aurigraph.Experiment;
+using Aurigraph.Live.Network;
 using Aurigraph.Live.Nodes;
 using Aurigraph.Live.Transactions;
 using Aurigraph.Node.Ledger;
@@ -45,23 +46,21 @@ public sealed class EndpointSurvey(ExperimentDefinition experiment)
     /// <summary>Queries all nodes and submits the transactions.</summary>
     public async Task AskAsync(AddressBook addresses, CancellationToken cancellation)
     {
-        using var client = new HttpClient(new SocketsHttpHandler { AllowAutoRedirect = false, UseProxy = false })
-        {
-            Timeout = TimeSpan.FromSeconds(5),
-        };
+        using NetworkSecurity? security = ClientTls.IsUsed(experiment) ? NetworkSecurity.Of(experiment.Live) : null;
+        using var clients = new NodeClients(addresses, experiment.Live, security);
         foreach (NodeId node in addresses.All.Keys)
         {
-            (int status, _) = await UntilAsync(() => GetAsync(client, addresses, node, Ready, cancellation), a => a.Status == 200,
+            (int status, _) = await UntilAsync(() => GetAsync(clients, node, Ready, cancellation), a => a.Status == 200,
                 cancellation);
             _answers.Add(new EndpointAnswer(node.ToString(), Ready, status));
         }
-        await TransactAsync(client, addresses, cancellation);
+        await TransactAsync(clients, addresses, cancellation);
         foreach (NodeId node in addresses.All.Keys)
         {
             foreach (string path in Paths)
                 _answers.Add(new EndpointAnswer(node.ToString(), path,
-                    (await GetAsync(client, addresses, node, path, cancellation)).Status));
-            await MetricsAsync(client, addresses, node, cancellation);
+                    (await GetAsync(clients, node, path, cancellation)).Status));
+            await MetricsAsync(clients, node, cancellation);
         }
     }
 
@@ -72,9 +71,9 @@ public sealed class EndpointSurvey(ExperimentDefinition experiment)
         return MetricNames.All.Where(m => m.Series.All(series.Contains)).Select(m => m.Name);
     }
 
-    private async Task MetricsAsync(HttpClient client, AddressBook addresses, NodeId node, CancellationToken cancellation)
+    private async Task MetricsAsync(NodeClients clients, NodeId node, CancellationToken cancellation)
     {
-        (int status, string text) = await GetAsync(client, addresses, node, Metrics, cancellation);
+        (int status, string text) = await GetAsync(clients, node, Metrics, cancellation);
         _answers.Add(new EndpointAnswer(node.ToString(), Metrics, status));
         HashSet<string> names = [.. NamesIn(status == 200 ? text : "")];
         if (_given is null)
@@ -83,16 +82,15 @@ public sealed class EndpointSurvey(ExperimentDefinition experiment)
             _given.IntersectWith(names);
     }
 
-    private async Task TransactAsync(HttpClient client, AddressBook addresses, CancellationToken cancellation)
+    private async Task TransactAsync(NodeClients clients, AddressBook addresses, CancellationToken cancellation)
     {
-        using AccountKeys? keys = experiment.Crypto.Scheme == SignatureScheme.None
-            ? null : new AccountKeys(experiment.Crypto.Scheme, experiment.Seed);
-        Task UntilVersionAsync(int version) => UntilAsync(() => GetAsync(client, addresses, Admitting, Info, cancellation),
+        using var keys = AccountKeys.Of(experiment);
+        Task UntilVersionAsync(int version) => UntilAsync(() => GetAsync(clients, Admitting, Info, cancellation),
             a => a.Status == 200 && (int?)JsonNode.Parse(a.Text)!["protocol"]?["stateVersion"] >= version, cancellation);
         var source = new TransferSource(experiment, keys, Driver);
         if (experiment.Workload.Mix is not null)
             await UntilVersionAsync(experiment.VersionForCalls());
-        await SubmitAsync(client, addresses, source.Next(1), "transfer", 202, cancellation);
+        await SubmitAsync(clients, source.Next(1), "transfer", 202, cancellation);
         int size = (int)experiment.Workload.TransactionSize.Bytes;
         byte[] code = Code[..Math.Min(Code.Length, ContractDeployment.Room(size))].ToArray();
         if (code.Length == 0)
@@ -105,13 +103,13 @@ public sealed class EndpointSurvey(ExperimentDefinition experiment)
         // Nodes agree on their version a moment after they have all started. If they do not, the deployment is refused and counts as wrong.
         if (!isHeld)
             await UntilVersionAsync(ProtocolVersions.WithContracts);
-        await SubmitAsync(client, addresses, deployment, "deployment of a contract", isHeld ? 503 : 202, cancellation);
+        await SubmitAsync(clients, deployment, "deployment of a contract", isHeld ? 503 : 202, cancellation);
         if (isHeld)
             return;
         string path = $"{Contracts}/{ContractStore.HashOf(code)}";
         foreach (NodeId node in addresses.All.Keys.Where(n => n.Role != NodeRole.Slim))
         {
-            (int status, string reply) = await UntilAsync(() => GetAsync(client, addresses, node, path, cancellation), a => a.Status == 200,
+            (int status, string reply) = await UntilAsync(() => GetAsync(clients, node, path, cancellation), a => a.Status == 200,
                 cancellation);
             bool isOther = status == 200 && (string?)JsonNode.Parse(reply)!["data"] != Convert.ToBase64String(code);
             _answers.Add(new EndpointAnswer(node.ToString(), path, status, Wrong: isOther ? "other code was deployed" : null));
@@ -121,19 +119,18 @@ public sealed class EndpointSurvey(ExperimentDefinition experiment)
     }
 
     private async Task SubmitAsync(
-        HttpClient client, AddressBook addresses, byte[] transaction, string what, int expected, CancellationToken cancellation)
+        NodeClients clients, byte[] transaction, string what, int expected, CancellationToken cancellation)
     {
         NodeId node = Admitting;
         using var body = new StringContent(new JsonObject { ["raw"] = Convert.ToBase64String(transaction) }.ToJsonString(),
             System.Text.Encoding.UTF8, "application/json");
-        (int status, string reply) = await AnswerAsync(() => client.PostAsync(At(addresses, node, Transactions), body, cancellation),
-            cancellation);
+        (int status, string reply) = await AnswerAsync(() => clients[node].PostAsync(At(Transactions), body, cancellation), cancellation);
         _answers.Add(new EndpointAnswer(node.ToString(), Transactions, status, expected));
         if (status != 202)
             return;
         string path = $"{Transactions}/{JsonNode.Parse(reply)!["id"]}";
         string? seen = null;
-        (int found, _) = await UntilAsync(() => GetAsync(client, addresses, node, path, cancellation),
+        (int found, _) = await UntilAsync(() => GetAsync(clients, node, path, cancellation),
             a => a.Status == 200 && (seen = JsonNode.Parse(a.Text)!["status"]?.ToString()) == "FINALIZED", cancellation);
         _answers.Add(new EndpointAnswer(node.ToString(), path, found,
             Wrong: seen == "FINALIZED" ? null : $"the {what} is {seen ?? "unknown"} after {Timeout.TotalSeconds:0} s"));
@@ -152,9 +149,9 @@ public sealed class EndpointSurvey(ExperimentDefinition experiment)
         }
     }
 
-    private static Task<(int Status, string Text)> GetAsync(HttpClient client, AddressBook addresses, NodeId node, string path,
+    private static Task<(int Status, string Text)> GetAsync(NodeClients clients, NodeId node, string path,
         CancellationToken cancellation) =>
-        AnswerAsync(() => client.GetAsync(At(addresses, node, path), cancellation), cancellation);
+        AnswerAsync(() => clients[node].GetAsync(At(path), cancellation), cancellation);
 
     private static async Task<(int Status, string Text)> AnswerAsync(Func<Task<HttpResponseMessage>> ask, CancellationToken cancellation)
     {
@@ -170,9 +167,5 @@ public sealed class EndpointSurvey(ExperimentDefinition experiment)
         }
     }
 
-    private static Uri At(AddressBook addresses, NodeId node, string path)
-    {
-        NodeAddress address = addresses.Http(node);
-        return new UriBuilder(Uri.UriSchemeHttp, address.Host, address.Port, path).Uri;
-    }
+    private static Uri At(string path) => new(path, UriKind.Relative);
 }

@@ -1,6 +1,6 @@
 using Aurigraph.Rollout.Compose;
-using YamlDotNet.Core;
 using YamlDotNet.RepresentationModel;
+using static Aurigraph.Rollout.Replacing.WrittenYaml;
 
 namespace Aurigraph.Rollout.Replacing;
 
@@ -25,13 +25,13 @@ internal sealed record NodePlace(string Node, string Container, string Port, str
         YamlSequenceNode? addresses = null;
         foreach (YamlNode node in At(Parsed(RolloutManifest.Path), "nodes") as YamlSequenceNode ?? throw Damaged(RolloutManifest.Path))
         {
-            if ((Text(node, "id"), Text(node, "container"), Text(node, "port")) is not ({ } id, { } container, { } port))
+            if ((TextAt(node, "id"), TextAt(node, "container"), TextAt(node, "port")) is not ({ } id, { } container, { } port))
                 throw Damaged(RolloutManifest.Path);
             YamlNode service = At(Parsed(ComposeFile.Path), "services", container) ?? throw Damaged(ComposeFile.Path);
-            string? host = Text(service, "labels", NodeContainers.HostLabel);
+            string? host = TextAt(service, "labels", NodeContainers.HostLabel);
             // The scenario of every host has the addresses of all nodes.
             addresses ??= At(Parsed($"hosts/{host}/{ReplacedRollout.ScenarioPath}"), "live", "addresses") as YamlSequenceNode;
-            string? address = Text(addresses?.FirstOrDefault(entry => Text(entry, "node") == id), "at")?.Split(':')[0];
+            string? address = TextAt(addresses?.FirstOrDefault(entry => TextAt(entry, "node") == id), "at")?.Split(':')[0];
             var mounts = At(Parsed($"hosts/{host}/{ComposeFile.Path}"), "services", container, "volumes") as YamlSequenceNode;
             places.Add(new NodePlace(id, container, port, host, address, mounts is null ? null : DataPathOf(mounts)));
         }
@@ -40,27 +40,6 @@ internal sealed record NodePlace(string Node, string Container, string Port, str
 
     /// <summary>Only a data folder is mounted by an absolute path.</summary>
     private static string DataPathOf(YamlSequenceNode mounts) =>
-        mounts.Select(mount => Text(mount)?.Split(':')[0]).FirstOrDefault(source => source is ['/', ..]) is { } folder
+        mounts.Select(mount => TextAt(mount)?.Split(':')[0]).FirstOrDefault(source => source is ['/', ..]) is { } folder
             ? folder[..folder.LastIndexOf('/')] : "the default folder";
-
-    private static YamlNode? Parse(string path, string? text)
-    {
-        try
-        {
-            YamlStream yaml = [];
-            yaml.Load(new StringReader(text ?? ""));
-            return yaml.Documents.FirstOrDefault()?.RootNode;
-        }
-        catch (Exception problem) when (problem is YamlException or InvalidOperationException or ArgumentException)
-        {
-            throw Damaged(path, problem);
-        }
-    }
-
-    private static YamlNode? At(YamlNode? node, params string[] keys) => keys.Aggregate(node,
-        (parent, key) => parent is YamlMappingNode mapping && mapping.Children.TryGetValue(key, out YamlNode? child) ? child : null);
-
-    private static string? Text(YamlNode? node, params string[] keys) => (At(node, keys) as YamlScalarNode)?.Value;
-
-    private static InvalidDataException Damaged(string path, Exception? cause = null) => new($"{path} is missing or damaged.", cause);
 }

@@ -1,4 +1,3 @@
-using Aurigraph.Rollout.Credentials;
 using Aurigraph.Rollout.Text;
 using Aurigraph.Units;
 using static System.FormattableString;
@@ -81,15 +80,13 @@ public static class ReplacedRollout
     private static string Listed(List<string> nodes) => $"{Counted.Of(nodes.Count, "node")}: {string.Join(", ", nodes.Take(NodesShown))}"
         + (nodes.Count > NodesShown ? Invariant($" and {nodes.Count - NodesShown} more") : "");
 
-    /// <summary>No copy is overwritten: after several tries, the first one may describe what runs. The copy leaves out generated
-    /// credentials, which a rollout finds in its folder by itself.</summary>
+    /// <summary>No copy is overwritten: after several tries, the first one may describe what runs.</summary>
     private static string KeepScenario(string folder)
     {
         string copy = Enumerable.Range(1, int.MaxValue).Select(n => Invariant($"{folder}-replaced-{n}.yaml")).First(p => !Path.Exists(p));
         try
         {
-            string[] lines = InputFile.ReadText(Path.Combine(folder, ScenarioPath), FileBytesMax).Split('\n');
-            File.WriteAllText(copy, string.Join('\n', lines.Where(line => !RolloutCredentials.NamesGenerated(line))));
+            File.Copy(Path.Combine(folder, ScenarioPath), copy);
             return copy;
         }
         catch (Exception failure) when (failure is IOException or UnauthorizedAccessException)

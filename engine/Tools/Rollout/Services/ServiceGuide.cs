@@ -27,7 +27,7 @@ internal static class ServiceGuide
             }
             text.Append("\nThe docker-compose.yml beside this file publishes their ports on loopback only.\n");
             if (hasHosts)
-                text.Append("In hosts/, each listens on the address of its host, without encryption.\n");
+                text.Append("In hosts/, each listens on the address of its host.\n");
             if (hasHosts && plan.Started.Any(s => s.IsJaeger))
                 text.Append("**Whoever reaches that address can send spans to Jaeger.** Its pages stay on loopback.\n");
             text.Append('\n');
@@ -39,5 +39,6 @@ internal static class ServiceGuide
 
     private static string Access(ServicePlan plan, StartedService service) => plan.PasswordOf(service) is not { } password
         ? Invariant($"no password; traces are at http://127.0.0.1:{GatewayPorts.JaegerPages}")
-        : (service.IsPostgres ? $"database `{plan.Database}`, user `{plan.User}`, " : "") + $"password in {password.Path}";
+        : (service.IsPostgres ? $"database `{plan.Database}`, user `{plan.User}`, " : "") + $"password in {password.Path}, "
+            + (plan.CertificateOf(service).Count > 0 ? $"TLS by {service.Name}-authority.pem" : "no encryption");
 }

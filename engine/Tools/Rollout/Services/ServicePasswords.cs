@@ -1,5 +1,6 @@
 using System.Security.Cryptography;
 using Aurigraph.Experiment;
+using Aurigraph.Rollout.Credentials;
 using Aurigraph.Units;
 
 namespace Aurigraph.Rollout.Services;
@@ -18,8 +19,9 @@ public static class ServicePasswords
     public static IReadOnlyDictionary<string, string> Of(ExperimentDefinition experiment, string folder)
     {
         ArgumentNullException.ThrowIfNull(experiment);
-        return new ServicePlan(experiment).Passwords.ToDictionary(
-            p => p.Service, p => p.Source is { } own ? Own(p.Key, own) : Kept(Path.Combine(folder, p.Path)), StringComparer.Ordinal);
+        return new ServicePlan(experiment).Passwords.ToDictionary(p => p.Service,
+            p => p.Source is { } own ? Own(p.Key, RolloutCredentials.Found(own, folder)) : Kept(Path.Combine(folder, p.Path)),
+            StringComparer.Ordinal);
     }
 
     /// <summary>A new password: 64 hexadecimal digits, which need no quotes anywhere.</summary>

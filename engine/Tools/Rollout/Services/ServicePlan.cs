@@ -29,11 +29,10 @@ internal sealed class ServicePlan
             RequireName("database", Database);
             RequireName("user", User);
         }
-        Passwords =
-        [
-            .. Password(StartedService.Postgres, stated.Postgres?.PasswordFile, c => c.Id == Exporter?.Id),
-            .. Password(StartedService.Redis, stated.Redis?.PasswordFile, c => c.Role == experiment.Workload.SubmitTo),
-        ];
+        (StartedService Kind, ServerSettings? Stated)[] kinds =
+            [(StartedService.Postgres, stated.Postgres), (StartedService.Redis, stated.Redis)];
+        Passwords = [.. kinds.SelectMany(k => Password(k.Kind, k.Stated?.PasswordFile))];
+        Authorities = [.. kinds.SelectMany(k => Authority(k.Kind, k.Stated))];
     }
 
     /// <summary>The servers that the rollout starts.</summary>
@@ -51,12 +50,30 @@ internal sealed class ServicePlan
     /// <summary>Name of the user who owns it.</summary>
     public string User { get; }
 
-    /// <summary>The token, the certificates and all passwords.</summary>
-    public IReadOnlyList<CredentialFile> Credentials => [.. CredentialFile.OfNodes(_experiment.Live), .. Passwords];
+    /// <summary>The authorities of all servers that nodes verify, unless they do so by those of their system.</summary>
+    public IReadOnlyList<AuthorityFile> Authorities { get; }
 
-    /// <summary>The token, the certificates and the passwords that the nodes of a container need.</summary>
+    /// <summary>The credentials of all nodes and servers.</summary>
+    public IReadOnlyList<CredentialFile> Credentials =>
+        [.. CredentialFile.OfNodes(_experiment.Live), .. Passwords, .. Authorities, .. Started.SelectMany(CertificateOf)];
+
+    /// <summary>The credentials that the nodes of a container need.</summary>
     public IReadOnlyList<CredentialFile> CredentialsOf(Container container) =>
-        [.. CredentialFile.OfNodes(_experiment.Live), .. Passwords.Where(p => p.Containers.Contains(container.Id))];
+    [
+        .. CredentialFile.OfNodes(_experiment.Live), .. Passwords.Where(p => p.Containers.Contains(container.Id)),
+        .. Authorities.Where(a => a.Containers.Contains(container.Id)),
+    ];
+
+    /// <summary>The credentials that a server of the rollout needs.</summary>
+    public IReadOnlyList<CredentialFile> CredentialsOf(StartedService service) =>
+        [.. Passwords.Where(p => p.Service == service.Name), .. CertificateOf(service)];
+
+    /// <summary>The certificate and the key of a server of the rollout; empty if it speaks no TLS.</summary>
+    public IReadOnlyList<CredentialFile> CertificateOf(StartedService service)
+    {
+        string certificate = $"{service.Name}.pem", key = certificate + RolloutCredentials.KeyEnding;
+        return AuthorityOf(service) is null ? [] : [new(certificate, certificate, Key: ""), new(key, key, Key: "")];
+    }
 
     /// <summary>The password of a server; null if it has none.</summary>
     public PasswordFile? PasswordOf(StartedService service) => Passwords.FirstOrDefault(p => p.Service == service.Name);
@@ -70,22 +87,39 @@ internal sealed class ServicePlan
         return stated with
         {
             Postgres = Exporter is not null && (At(StartedService.Postgres) ?? stated.Postgres?.Address) is { } postgres
-                ? new PostgresSettings(
-                    postgres, Database, User, PasswordOf(StartedService.Postgres)?.Path, stated.Postgres?.Node ?? NodeId.None)
+                ? Secured(StartedService.Postgres, stated.Postgres,
+                    new PostgresSettings(postgres, Database, User, PasswordFile: null, stated.Postgres?.Node ?? NodeId.None))
                 : null,
             Redis = (At(StartedService.Redis) ?? stated.Redis?.Address) is { } redis
-                ? new RedisSettings(redis, PasswordOf(StartedService.Redis)?.Path) : null,
+                ? Secured(StartedService.Redis, stated.Redis, new RedisSettings(redis, PasswordFile: null)) : null,
             Jaeger = At(StartedService.Jaeger) ?? stated.Jaeger,
         };
     }
 
     private StartedService? Find(StartedService kind) => Started.FirstOrDefault(s => s.Name == kind.Name);
 
-    private PasswordFile[] Password(StartedService kind, string? stated, Func<Container, bool> needs)
+    private AuthorityFile? AuthorityOf(StartedService kind) => Authorities.FirstOrDefault(a => a.Service == kind.Name);
+
+    private T Secured<T>(StartedService kind, ServerSettings? stated, T server)
+        where T : ServerSettings => server with
     {
-        bool isStarted = Find(kind) is not null;
-        List<string> containers = [.. _experiment.Deployment.Containers.Where(needs).Select(c => c.Id)];
-        return isStarted || stated is not null ? [new PasswordFile(kind.Name, isStarted ? null : stated, containers)] : [];
+        PasswordFile = PasswordOf(kind)?.Path,
+        Tls = AuthorityOf(kind) is null ? stated?.Tls : true,
+        AuthorityFile = AuthorityOf(kind)?.Path,
+    };
+
+    private List<string> UsersOf(StartedService kind) => [.. _experiment.Deployment.Containers
+        .Where(c => kind.IsPostgres ? c.Id == Exporter?.Id : c.Role == _experiment.Workload.SubmitTo).Select(c => c.Id)];
+
+    private PasswordFile[] Password(StartedService kind, string? stated) =>
+        Find(kind) is not null ? [new(kind.Name, Source: null, UsersOf(kind))]
+        : stated is not null ? [new(kind.Name, stated, UsersOf(kind))] : [];
+
+    private AuthorityFile[] Authority(StartedService kind, ServerSettings? stated)
+    {
+        if (Find(kind) is not null)
+            return stated?.Tls ?? _experiment.Live.Access == ClientAccess.Closed ? [new(kind.Name, Source: null, UsersOf(kind))] : [];
+        return stated is { Tls: true, AuthorityFile: { } own } ? [new(kind.Name, own, UsersOf(kind))] : [];
     }
 
     /// <summary>These names go into a script and into SQL, so only those pass that need no escapes.</summary>

@@ -24,7 +24,8 @@ internal static class ServiceScripts
     /// <param name="pages">The address on which it shows them.</param>
     public static IEnumerable<RolloutFile> Of(ServicePlan plan, IEnumerable<StartedService> services, string spans, string pages) =>
         services.Select(s => new RolloutFile(s.FilePath,
-            (s.IsJaeger ? JaegerSettings.Text(s, spans, pages) : s.IsPostgres ? Postgres(plan, s) : Redis(s)).ReplaceLineEndings("\n")));
+            (s.IsJaeger ? JaegerSettings.Text(s, spans, pages) : s.IsPostgres ? Postgres(plan, s) : Redis(plan, s))
+                .ReplaceLineEndings("\n")));
 
     /// <summary>A quarter of the memory for shared buffers is what PostgreSQL's manual suggests to start with.</summary>
     private static string Postgres(ServicePlan plan, StartedService service) => Invariant($$"""
@@ -64,12 +65,13 @@ internal static class ServiceScripts
         sql "${statements[@]}" "ALTER ROLE \"$user\" LOGIN PASSWORD '$password'" \
           "ALTER DATABASE \"$database\" OWNER TO \"$user\"" > /dev/null
 
+        tls=(){{TlsOfPostgres(plan, service)}}
         exec postgres -D "$data" -h "$1" -p {{service.Port}} -c unix_socket_directories= -c max_connections=20 \
-          -c shared_buffers={{Math.Max(service.Memory.Bytes / 4 / 1_024, 1_024)}}kB
+          -c shared_buffers={{Math.Max(service.Memory.Bytes / 4 / 1_024, 1_024)}}kB "${tls[@]}"
 
         """);
 
-    private static string Redis(StartedService service) => Invariant($$"""
+    private static string Redis(ServicePlan plan, StartedService service) => Invariant($$"""
         #!/usr/bin/env bash
         # usage: bash redis.sh ADDRESS PASSWORD_FILE
         # Runs Redis as a cache: it writes nothing to disk, and drops the keys that were used least recently when it is full. Keys get
@@ -78,7 +80,7 @@ internal static class ServiceScripts
         {{ReadPassword}}
         exec redis-server - <<END
         bind $1
-        port {{service.Port}}
+        {{PortOfRedis(plan, service)}}
         requirepass $password
         maxmemory {{Math.Max(service.Memory.Bytes / 2, 1)}}
         maxmemory-policy allkeys-lru
@@ -87,4 +89,22 @@ internal static class ServiceScripts
         END
 
         """);
+
+    /// <summary>The certificate lies beside the password. PostgreSQL refuses a key that it does not own, so it gets a copy.</summary>
+    private static string TlsOfPostgres(ServicePlan plan, StartedService service) =>
+        plan.CertificateOf(service) is not [{ } certificate, { } key] ? "" : $"""
+
+            install -m 600 "$(dirname "$2")/{certificate.Path}" "$data/server.crt"
+            install -m 600 "$(dirname "$2")/{key.Path}" "$data/server.key"
+            tls=(-c ssl=on)
+            """;
+
+    private static string PortOfRedis(ServicePlan plan, StartedService service) =>
+        plan.CertificateOf(service) is not [{ } certificate, { } key] ? Invariant($"port {service.Port}") : Invariant($"""
+            port 0
+            tls-port {service.Port}
+            tls-cert-file "$(dirname "$2")/{certificate.Path}"
+            tls-key-file "$(dirname "$2")/{key.Path}"
+            tls-auth-clients no
+            """);
 }

@@ -33,6 +33,7 @@ public static class LiveSession
     public static IReadOnlyList<string> Refusals(LoadedScenario scenario, bool inProcess = false, bool onCluster = false) =>
     [
         .. LiveSupport.Faults(scenario.Experiment, inProcess).Concat(LiveSupport.MemoryShortages(scenario.Experiment))
+            .Concat(LiveSupport.OfAccountSecret(scenario.Experiment))
             .Concat(onCluster ? HostFit.Unplaced(scenario.Experiment.Deployment).Concat(LiveSupport.OnCluster(scenario.Experiment)) : [])
             .Select(f => $"{scenario.File}: {f}"),
     ];

@@ -2,6 +2,7 @@ using Aurigraph.Live.Endpoints.Connections;
 using Aurigraph.Live.Endpoints.Metrics;
 using Aurigraph.Live.Endpoints.Network;
 using Aurigraph.Live.Endpoints.Records;
+using Aurigraph.Live.Endpoints.Serving;
 using Aurigraph.Live.Endpoints.Telemetry;
 using Aurigraph.Live.Endpoints.Transactions;
 using Aurigraph.Live.Network;
@@ -26,6 +27,7 @@ internal sealed class EndpointContext : IDisposable
         Traces = new SubmissionTraces(view.Id);
         Gate = new ConnectionGate(settings, view.Connections, DescriptorReserve.OfProcess, Refusals);
         _records = new Lazy<RecordReader>(() => new RecordReader(this));
+        Guard = new ClientGuard(settings);
         Intake = new TransactionIntake(this);
         Closing = _closing.Token;
         _sampling = settings.Clock.CreateTimer(_ => OnTick(), null, TimeSpan.Zero, settings.SampleInterval);
@@ -49,6 +51,9 @@ internal sealed class EndpointContext : IDisposable
 
     /// <summary>Reads records for all ports.</summary>
     public RecordReader Records => _records.Value;
+
+    /// <summary>Checks the token and the TLS of requests.</summary>
+    public ClientGuard Guard { get; }
 
     /// <summary>Submits transactions and finds their status.</summary>
     public TransactionIntake Intake { get; }

@@ -8,8 +8,7 @@ namespace Aurigraph.Live.Endpoints;
 /// <summary>Address and limits of a node's HTTP endpoints. The defaults suit clients on the same machine.</summary>
 public sealed record EndpointSettings
 {
-    /// <summary>Address to listen on, loopback by default. Everybody can read: put any other address behind something that protects
-    /// it.</summary>
+    /// <summary>Address to listen on, loopback by default.</summary>
     public IPAddress Address { get; init; } = IPAddress.Loopback;
 
     /// <summary>Port to listen on, 0 to 65,535. With 0 the system chooses a port; see <see cref="NodeEndpoints.Port"/>.</summary>
@@ -28,14 +27,17 @@ public sealed record EndpointSettings
     /// closed.</summary>
     public int ConcurrentConnectionsMax { get; init; } = 1_000;
 
-    /// <summary>Token that clients need to submit transactions, in the header <c>Authorization: Bearer</c> (RFC 6750); null if none is
-    /// needed.</summary>
+    /// <summary>Token that clients need to submit transactions and to read the ledger, in the header <c>Authorization: Bearer</c>
+    /// (RFC 6750); null if none is needed.</summary>
     public string? Token { get; init; }
+
+    /// <summary>Whether requests without a token are served too. Those with a wrong one never are.</summary>
+    public bool IsTokenOptional { get; init; }
 
     /// <summary>The certificate, with its key, for clients that begin with TLS; null if there is no TLS.</summary>
     public X509Certificate2? Certificate { get; init; }
 
-    /// <summary>Whether transactions are accepted only over TLS.</summary>
+    /// <summary>Whether transactions and the token are accepted only over TLS.</summary>
     public bool RequiresTls { get; init; }
 
     /// <summary>Whether finality counts from when a client says that a transaction was due. Only the load driver of a live run shares

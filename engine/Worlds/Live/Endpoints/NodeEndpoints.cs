@@ -80,7 +80,7 @@ public sealed class NodeEndpoints : IAsyncDisposable
 
     internal static RouteTable Routes(EndpointContext context)
     {
-        RouteTable routes = new();
+        RouteTable routes = new(context.Guard);
         HealthEndpoints.Map(routes, context);
         MetricsEndpoint.Map(routes, context);
         InfoEndpoint.Map(routes, context);

@@ -1,3 +1,5 @@
+using System.Net.Security;
+using System.Security.Authentication;
 using Aurigraph.Experiment;
 using Aurigraph.Live.Services;
 using Npgsql;
@@ -7,11 +9,13 @@ namespace Aurigraph.Live.Export;
 /// <summary>Connects to the database of <c>live.postgres</c>, and explains what it refuses.</summary>
 internal static class PostgresLogin
 {
-    /// <summary>Opens a connection, with TLS if the server offers it.</summary>
+    /// <summary>Opens a connection, with TLS if the settings demand it or the server offers it.</summary>
     /// <exception cref="ServiceException">The server refuses.</exception>
     /// <exception cref="NpgsqlException">The server does not answer.</exception>
     public static async Task<NpgsqlConnection> OpenAsync(PostgresSettings settings, string? password, CancellationToken stop)
     {
+        bool verifies = settings.Tls is true;
+        SslClientAuthenticationOptions trust = Service.Of(settings).Trusting(verifies ? settings.AuthorityFile : null, new());
         var connection = new NpgsqlConnection(new NpgsqlConnectionStringBuilder
         {
             Host = settings.Address.Host,
@@ -20,10 +24,14 @@ internal static class PostgresLogin
             Username = settings.User,
             Password = password,
             ApplicationName = "aurigraph-sim",
+            SslMode = verifies ? SslMode.VerifyFull : SslMode.Prefer,
             Pooling = false,
             CancellationTimeout = -1, // A server that hangs would not confirm a cancellation either.
             GssEncryptionMode = GssEncryptionMode.Disable, // Without Kerberos on the machine, trying it prints an error.
-        }.ToString());
+        }.ToString())
+        {
+            SslClientAuthenticationOptionsCallback = options => options.CertificateChainPolicy = trust.CertificateChainPolicy,
+        };
         try
         {
             await connection.OpenAsync(stop).ConfigureAwait(false);
@@ -41,6 +49,10 @@ internal static class PostgresLogin
     /// <summary>Explains a failure that waiting does not mend; null for any other.</summary>
     public static ServiceException? RefusalOf(Exception failure, PostgresSettings settings)
     {
+        // Npgsql has no type for a server without TLS, and writes "SSL connection requested. No SSL enabled connection from this host".
+        if (failure is NpgsqlException { InnerException: AuthenticationException }
+            || (failure is NpgsqlException && failure.Message.StartsWith("SSL connection requested", StringComparison.Ordinal)))
+            return new ServiceException(Service.Of(settings).IsUnverified(failure.GetBaseException().Message), failure);
         string? what = failure switch
         {
             PostgresException { SqlState: PostgresErrorCodes.InvalidPassword } =>

@@ -154,6 +154,7 @@ internal sealed class TransactionService(EndpointContext node) : V11.Transaction
     {
         try
         {
+            node.Guard.RequireToken(context.GetHttpContext());
             return await answer().ConfigureAwait(false);
         }
         catch (RequestRefusedException e)

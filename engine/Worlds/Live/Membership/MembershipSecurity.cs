@@ -33,7 +33,8 @@ public sealed class MembershipSecurity : IDisposable
     /// <returns>Null if the node has neither certificates nor a secret, and therefore listens on loopback only.</returns>
     internal static MembershipSecurity? Of(NodeCredentials credentials, IReadOnlyCollection<NodeId> nodes)
     {
-        if (credentials.Certificates is { } certificates)
+        // A side shows only one certificate, and members that have none of the authority accept only that of the secret.
+        if (credentials.Certificates is { IsOptional: false } certificates)
             return new MembershipSecurity(null, certificates.Own, shown => certificates.IsOfNode(shown, nodes));
         return Of(credentials.Secret);
     }

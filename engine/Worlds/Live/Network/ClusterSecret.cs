@@ -50,8 +50,9 @@ public sealed class ClusterSecret
     /// <summary>Reads the secret of a file.</summary>
     /// <param name="path">The file; null for <see cref="None"/>.</param>
     /// <param name="remedy">What errors tell the user to do.</param>
+    /// <param name="owner">Whose secret it is, for errors.</param>
     /// <exception cref="ClusterSecretException">The file cannot be read, or has other content.</exception>
-    public static ClusterSecret Load(string? path, string remedy = Remedy)
+    public static ClusterSecret Load(string? path, string remedy = Remedy, string owner = "the cluster")
     {
         if (path is null)
             return None;
@@ -67,10 +68,13 @@ public sealed class ClusterSecret
         }
         catch (Exception failure) when (failure is IOException or UnauthorizedAccessException)
         {
-            throw new ClusterSecretException($"Cannot read the secret of the cluster: {failure.Message} {remedy}", failure);
+            throw new ClusterSecretException($"Cannot read the secret of {owner}: {failure.Message} {remedy}", failure);
         }
         throw new ClusterSecretException($"{path} does not hold a secret: expected {2 * Size} hexadecimal digits. {remedy}");
     }
+
+    /// <summary>Derives 32 bytes for a purpose: its HMAC-SHA256. They tell nothing of the secret, or of other purposes.</summary>
+    internal byte[] Derive(string purpose) => HMACSHA256.HashData(_key, Encoding.UTF8.GetBytes(purpose));
 
     /// <summary>Proves knowledge of the secret.</summary>
     /// <param name="side">The side that proves it, so that no side can send the proof of the other one back.</param>

@@ -133,7 +133,7 @@ internal sealed class ConnectionListener(SocketNetwork network, SocketNetworkOpt
     private async Task<(ITransport Transport, Greeting Greeting)> GreetAsync(Socket socket, ITransport transport, CancellationToken stop)
     {
         X509Certificate2? certificate = null;
-        if (options.Security is { } security)
+        if (options.Security is { } security && (!security.IsOptional || await BeginsTlsAsync(socket, stop).ConfigureAwait(false)))
         {
             (SslStream stream, certificate) = await security
                 .AsServerAsync(new NetworkStream(socket, ownsSocket: true), stop).ConfigureAwait(false);
@@ -165,6 +165,13 @@ internal sealed class ConnectionListener(SocketNetwork network, SocketNetworkOpt
         }
         await DrainAsync(transport, socket).ConfigureAwait(false);
         throw new ConnectionException(outcome, isTooOld ? text : text + Handshake.ReleaseNote(greeting.Release));
+    }
+
+    private static async Task<bool> BeginsTlsAsync(Socket socket, CancellationToken stop)
+    {
+        byte[] first = new byte[1];
+        return await socket.ReceiveAsync(first, SocketFlags.Peek, stop).ConfigureAwait(false) > 0
+            && first[0] == NetworkSecurity.HandshakeRecord;
     }
 
     private GreetingAnswer AnswerOf(RefusalKind outcome, string text, VersionRange versions) => outcome == RefusalKind.Secret
@@ -200,7 +207,8 @@ internal sealed class ConnectionListener(SocketNetwork network, SocketNetworkOpt
             return (RefusalKind.Garbage,
                 $"it has kind {(byte)greeting.Kind} and lane {greeting.Lane}; expected a lane of a peer, or a client");
         string who = greeting.Kind == ConnectionKind.Client ? "a client" : greeting.Sender.ToString();
-        if (options.Security?.ErrorOf(certificate, greeting.Kind == ConnectionKind.Client ? NodeId.None : greeting.Sender) is { } error)
+        if (options.Security is { } security && (certificate is not null || !security.IsOptional)
+            && security.ErrorOf(certificate, greeting.Kind == ConnectionKind.Client ? NodeId.None : greeting.Sender) is { } error)
             return (RefusalKind.Certificate, $"the certificate of {who} is not accepted: {error}");
         if (greeting.Cluster != options.Cluster)
             return (RefusalKind.Cluster, $"{who} belongs to cluster '{greeting.Cluster}'; expected '{options.Cluster}'");

@@ -25,6 +25,22 @@ internal static class Dialer
         EndPoint address, Greeting greeting, ClusterSecret secret, NetworkSecurity? security, TimeSpan timeout, TimeSpan electionTimeout,
         Redial redial, TimeProvider time, CancellationToken stop)
     {
+        try
+        {
+            return await OpenAsync(address, greeting, secret, security, timeout, electionTimeout, redial, time, stop).ConfigureAwait(false);
+        }
+        catch (ConnectionException refused) when (security is { IsOptional: true }
+            && (refused.Kind == RefusalKind.Tls || refused.InnerException is IOException))
+        {
+            // A node without certificates closes a connection that begins with TLS.
+            return await OpenAsync(address, greeting, secret, null, timeout, electionTimeout, redial, time, stop).ConfigureAwait(false);
+        }
+    }
+
+    private static async Task<(ITransport Transport, GreetingAnswer Answer)> OpenAsync(
+        EndPoint address, Greeting greeting, ClusterSecret secret, NetworkSecurity? security, TimeSpan timeout, TimeSpan electionTimeout,
+        Redial redial, TimeProvider time, CancellationToken stop)
+    {
         Socket? socket = null;
         using var expiry = new CancellationTokenSource(timeout, time);
         using var ending = CancellationTokenSource.CreateLinkedTokenSource(expiry.Token, stop);

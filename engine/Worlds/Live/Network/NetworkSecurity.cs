@@ -3,6 +3,7 @@ using System.Net.Security;
 using System.Security.Authentication;
 using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
+using Aurigraph.Experiment;
 using Aurigraph.Units;
 
 namespace Aurigraph.Live.Network;
@@ -11,6 +12,9 @@ namespace Aurigraph.Live.Network;
 /// <c>validator-3</c>, as host name or common name. Clients need a certificate of the same authority, with any name.</summary>
 public sealed class NetworkSecurity : IDisposable
 {
+    /// <summary>The first byte that a client of TLS sends (RFC 8446, 5.1). Neither HTTP nor a greeting begins with it.</summary>
+    internal const byte HandshakeRecord = 22;
+
     /// <summary>Longest valid file. Certificates have a few kilobytes.</summary>
     private const long FileBytesMax = 1_000_000;
 
@@ -23,6 +27,20 @@ public sealed class NetworkSecurity : IDisposable
 
     /// <summary>This node's own certificate, with its private key.</summary>
     internal X509Certificate2 Own => _own;
+
+    /// <summary>Whether connections may also do without TLS, while some nodes of the network have no certificates yet.</summary>
+    internal bool IsOptional { get; private set; }
+
+    /// <summary>Reads the certificates that a scenario names; null if it names none.</summary>
+    /// <exception cref="CertificateException">A file cannot be read, or has other content.</exception>
+    public static NetworkSecurity? Of(LiveSettings live)
+    {
+        if (live.Certificates is not { } files)
+            return null;
+        NetworkSecurity security = Load(files.Certificate, files.PrivateKey, files.Authority);
+        security.IsOptional = live.TakesPlainPeers;
+        return security;
+    }
 
     /// <summary>Reads certificates in PEM form.</summary>
     /// <param name="certificatePath">This node's certificate.</param>
@@ -63,6 +81,10 @@ public sealed class NetworkSecurity : IDisposable
         _own.Dispose();
         _authority.Dispose();
     }
+
+    /// <summary>Makes a client of TLS accept only the certificate of one node.</summary>
+    internal void Expect(NodeId node, SslClientAuthenticationOptions options) =>
+        options.RemoteCertificateValidationCallback = (_, shown, _, _) => ErrorOf(shown as X509Certificate2, node) is null;
 
     /// <summary>Starts TLS on an outgoing connection.</summary>
     /// <exception cref="ConnectionException">The certificate of the other side is not accepted, or the TLS handshake failed.</exception>

@@ -19,7 +19,7 @@ internal sealed class NodeCredentials : IDisposable
     /// <summary>The secret of the cluster.</summary>
     public ClusterSecret Secret { get; }
 
-    /// <summary>Token that HTTP clients need to submit transactions; null if none is needed.</summary>
+    /// <summary>Token that clients need; null if none is needed.</summary>
     public string? Token { get; }
 
     /// <summary>Reads the files that the scenario names.</summary>
@@ -32,12 +32,8 @@ internal sealed class NodeCredentials : IDisposable
         NameHome();
         var secret = ClusterSecret.Load(live.Secret);
         string? token = live.Token is { } path ? TokenOf(path) : null;
-        NetworkSecurity? certificates = null;
-        if (live.Certificates is { } files)
-        {
-            certificates = NetworkSecurity.Load(files.Certificate, files.PrivateKey, files.Authority);
-            certificates.RequireOwn(self, files.Certificate);
-        }
+        var certificates = NetworkSecurity.Of(live);
+        certificates?.RequireOwn(self, live.Certificates!.Certificate);
         return new NodeCredentials(certificates, secret, token);
     }
 

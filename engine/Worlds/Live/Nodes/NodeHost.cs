@@ -167,9 +167,7 @@ public sealed class NodeHost(NodeHostOptions options) : IAsyncDisposable
         ExperimentDefinition experiment = options.Experiment;
         bool verifies = nodes.Any(n => n.Role == experiment.Workload.SubmitTo
             || (n.Role == NodeRole.Validator && experiment.Crypto.Verify != VerifyAt.Ingress));
-        return verifies && experiment.Crypto.Scheme != SignatureScheme.None
-            ? _opened.Add(new AccountKeys(experiment.Crypto.Scheme, experiment.Seed))
-            : null;
+        return verifies && AccountKeys.Of(experiment) is { } keys ? _opened.Add(keys) : null;
     }
 
     /// <summary>A job of the shared threads threw. That is a bug, and no node of the process can be trusted any more.</summary>

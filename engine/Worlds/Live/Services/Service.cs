@@ -1,3 +1,6 @@
+using System.Net.Security;
+using System.Security.Cryptography;
+using System.Security.Cryptography.X509Certificates;
 using Aurigraph.Experiment;
 using Aurigraph.Units;
 
@@ -16,6 +19,7 @@ internal sealed record Service(string Name, string Product, NodeAddress Address)
     public const string RedisName = "redis";
 
     private const long PasswordBytesMax = 1_000;
+    private const long AuthorityBytesMax = 1_000_000;
 
     /// <summary>The server of <c>live.postgres</c>.</summary>
     public static Service Of(PostgresSettings postgres) => new(PostgresName, "PostgreSQL", postgres.Address);
@@ -30,6 +34,31 @@ internal sealed record Service(string Name, string Product, NodeAddress Address)
 
     /// <summary>The sentence for a server that does not answer.</summary>
     public string IsSilent(string cause) => Says($"does not answer ({cause.TrimEnd('.')}); start it, or correct `live.{Name}.at`");
+
+    /// <summary>The sentence for a server whose certificate is not accepted, or that speaks no TLS.</summary>
+    public string IsUnverified(string cause) => Says($"cannot be verified ({cause.TrimEnd('.')}); give it TLS with a certificate for "
+        + $"{Address.Host} and name its authority as `live.{Name}.authority`, or set `live.{Name}.tls: false`");
+
+    /// <summary>Makes a client of TLS trust only the authorities in a file. Without a file, it keeps those of the system.</summary>
+    /// <exception cref="ServiceException">The file cannot be read, or holds no certificate.</exception>
+    public SslClientAuthenticationOptions Trusting(string? path, SslClientAuthenticationOptions options)
+    {
+        if (path is null)
+            return options;
+        X509ChainPolicy policy = new() { TrustMode = X509ChainTrustMode.CustomRootTrust, RevocationMode = X509RevocationMode.NoCheck };
+        string remedy = $"correct `live.{Name}.authority`";
+        try
+        {
+            policy.CustomTrustStore.ImportFromPem(InputFile.ReadText(path, AuthorityBytesMax));
+        }
+        catch (Exception failure) when (failure is IOException or UnauthorizedAccessException or CryptographicException)
+        {
+            throw new ServiceException(Says($"has no authority: cannot read {path} ({failure.Message.TrimEnd('.')}); {remedy}"), failure);
+        }
+        options.CertificateChainPolicy = policy.CustomTrustStore.Count > 0 ? policy
+            : throw new ServiceException(Says($"has no authority: {path} holds no certificate in PEM form; {remedy}"));
+        return options;
+    }
 
     /// <summary>Reads the password: the file's only line. A relative path starts at the working directory.</summary>
     /// <param name="path">The file; null for no password.</param>

@@ -1,3 +1,5 @@
+using System.Net.Security;
+using System.Security.Authentication;
 using Aurigraph.Experiment;
 using Aurigraph.Live.Nodes;
 using Aurigraph.Live.Services;
@@ -42,6 +44,8 @@ internal sealed class RedisStatuses : IAsyncDisposable
     /// <exception cref="IOException">The server does not answer.</exception>
     public static async Task<RedisStatuses> OpenAsync(RedisSettings settings, string? password, string scope)
     {
+        SslClientAuthenticationOptions? tls = settings.Tls is true
+            ? Service.Of(settings).Trusting(settings.AuthorityFile, new() { TargetHost = settings.Address.Host }) : null;
         RedisStatuses? statuses = null;
         try
         {
@@ -49,6 +53,8 @@ internal sealed class RedisStatuses : IAsyncDisposable
             {
                 EndPoints = { LiveNode.EndPointOf(settings.Address) },
                 Password = password,
+                Ssl = tls is not null,
+                SslClientAuthenticationOptions = _ => tls!,
                 AbortOnConnectFail = true,
                 ConnectRetry = 1,
                 ConnectTimeout = ConnectTimeoutMilliseconds,
@@ -72,6 +78,7 @@ internal sealed class RedisStatuses : IAsyncDisposable
     /// <returns>A <see cref="ServiceException"/> if waiting does not mend it.</returns>
     public static Exception Explain(Exception failure, RedisSettings settings) => failure switch
     {
+        RedisException when RefusalOfTls(failure) is { } refusal => new ServiceException(Service.Of(settings).IsUnverified(refusal)),
         RedisException when IsAboutPassword(failure) => new ServiceException(Service.Of(settings).Says(settings.PasswordFile is null
             ? "wants a password; put it into a file, and name that as `live.redis.password`"
             : "refuses the password; correct the file `live.redis.password`")),
@@ -83,6 +90,7 @@ internal sealed class RedisStatuses : IAsyncDisposable
             "forbids the script that writes statuses; allow the commands EVAL, EVALSHA and SCRIPT, or name another server")),
         RedisServerException => new ServiceException(Service.Of(settings).Says(
             $"refuses statuses ({failure.Message.TrimEnd('.')}); name a single server that takes writes and has memory left")),
+        RedisConnectionException when settings.Tls is true => new IOException("no connection with TLS"),
         RedisConnectionException => new IOException("no connection"),
         TimeoutException => new IOException($"no reply within {TimeoutMilliseconds / 1_000} s"),
         _ => failure,
@@ -118,6 +126,9 @@ internal sealed class RedisStatuses : IAsyncDisposable
     /// <summary>The server quotes a command that it does not know or permit, and its versions differ in the quotes.</summary>
     private static bool IsAboutScripts(string message) => ((string[])["'eval", "`eval", "'script", "`script"])
         .Any(command => message.Contains(command, StringComparison.OrdinalIgnoreCase));
+
+    private static string? RefusalOfTls(Exception? failure) =>
+        failure is null ? null : failure is AuthenticationException ? failure.Message : RefusalOfTls(failure.InnerException);
 
     private static bool IsAboutPassword(Exception? failure) => failure is not null
         && (failure is RedisConnectionException { FailureType: ConnectionFailureType.AuthenticationFailure }

@@ -11,9 +11,9 @@ internal static class HealthEndpoints
 {
     public static void Map(RouteTable routes, EndpointContext context)
     {
-        routes.MapGet("/q/health/live", http => SendAsync(http, Alive(context.View)));
-        routes.MapGet("/q/health/ready", http => SendAsync(http, Ready(context.View)));
-        routes.MapGet("/q/health", http =>
+        routes.MapPublic("/q/health/live", http => SendAsync(http, Alive(context.View)));
+        routes.MapPublic("/q/health/ready", http => SendAsync(http, Ready(context.View)));
+        routes.MapPublic("/q/health", http =>
         {
             NodeResources resources = context.View.ReadResources();
             HealthCheck[] checks =

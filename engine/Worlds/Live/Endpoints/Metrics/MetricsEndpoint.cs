@@ -13,7 +13,7 @@ internal static class MetricsEndpoint
             (NodeMetrics.NodeLabel, context.View.Id.ToString()),
             (NodeMetrics.RoleLabel, context.View.Id.Role.ToString().ToLowerInvariant())
         ]);
-        routes.MapGet("/q/metrics", http =>
+        routes.MapPublic("/q/metrics", http =>
         {
             http.Response.ContentType = PrometheusText.ContentType;
             return http.Response.WriteAsync(format.Write(NodeMetrics.All, context.Measure()), http.RequestAborted);

@@ -13,7 +13,8 @@ internal static class ConsensusEndpoints
 
     public static void Map(RouteTable routes, EndpointContext context)
     {
-        routes.MapGet(StatusPath, http => JsonReply.SendAsync(http, StatusCodes.Status200OK, StatusOf(context)));
+        // Nodes ask each other for this in plain text, and it tells no more than health and metrics do.
+        routes.MapPublic(StatusPath, http => JsonReply.SendAsync(http, StatusCodes.Status200OK, StatusOf(context)));
         routes.MapGet("/api/v11/consensus/nodes", async http =>
         {
             IReadOnlyList<PeerAnswer> answers = await context.Peers.AskAsync(http.RequestAborted).ConfigureAwait(false);

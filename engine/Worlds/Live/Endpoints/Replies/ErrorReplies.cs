@@ -52,6 +52,8 @@ internal sealed class ErrorReplies(RequestDelegate next, EndpointContext context
         }
         if (refusal.Status is StatusCodes.Status429TooManyRequests or StatusCodes.Status503ServiceUnavailable)
             http.Response.Headers.RetryAfter = RetryAfterSeconds;
+        if (refusal.Status == StatusCodes.Status401Unauthorized)
+            http.Response.Headers.WWWAuthenticate = "Bearer";
         await JsonReply.SendAsync(http, refusal.Status, refusal.ToJson()).ConfigureAwait(false);
     }
 

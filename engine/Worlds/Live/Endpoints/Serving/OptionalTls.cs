@@ -18,9 +18,6 @@ namespace Aurigraph.Live.Endpoints.Serving;
 /// <param name="context">Has the time limit, and counts failed handshakes.</param>
 internal sealed class OptionalTls(X509Certificate2 certificate, bool isGrpc, EndpointContext context)
 {
-    /// <summary>The type of a handshake record (RFC 8446, 5.1). No request of HTTP begins with this byte.</summary>
-    private const byte HandshakeRecord = 22;
-
     private readonly SslServerAuthenticationOptions _options = new()
     {
         ServerCertificateContext = SslStreamCertificateContext.Create(certificate, additionalCertificates: null, offline: true),
@@ -68,7 +65,7 @@ internal sealed class OptionalTls(X509Certificate2 certificate, bool isGrpc, End
     private static async Task<bool> BeginsHandshakeAsync(PipeReader input, CancellationToken cancellation)
     {
         ReadResult read = await input.ReadAsync(cancellation).ConfigureAwait(false);
-        bool begins = read.Buffer.FirstSpan is [HandshakeRecord, ..];
+        bool begins = read.Buffer.FirstSpan is [NetworkSecurity.HandshakeRecord, ..];
         input.AdvanceTo(read.Buffer.Start);
         return begins;
     }

@@ -4,7 +4,8 @@ namespace Aurigraph.Live.Endpoints.Serving;
 
 /// <summary>Hands each request to the handler of its path and method. Paths and methods match in any case, and a path may end with a slash.
 /// An unknown path gets status 404, and another method 405 with the header <c>Allow</c>; neither gets a body.</summary>
-internal sealed class RouteTable
+/// <param name="guard">Checks the requests for every path that is not added as public.</param>
+internal sealed class RouteTable(ClientGuard guard)
 {
     private const string Id = "id";
     private const string IdSegment = "/{" + Id + "}";
@@ -20,6 +21,9 @@ internal sealed class RouteTable
     /// <param name="handler">Answers the requests.</param>
     public void MapGet(string path, RequestDelegate handler) => _routes.Add(path, new Route(HttpMethods.Get, handler));
 
+    /// <summary>Adds a path for GET that needs no token. Its replies must tell nothing of what the ledger holds.</summary>
+    public void MapPublic(string path, RequestDelegate handler) => _routes.Add(path, new Route(HttpMethods.Get, handler, IsPublic: true));
+
     /// <summary>Adds a path for POST.</summary>
     public void MapPost(string path, RequestDelegate handler) => _routes.Add(path, new Route(HttpMethods.Post, handler));
 
@@ -28,7 +32,11 @@ internal sealed class RouteTable
     {
         Route? route = Find(http.Request);
         if (route is not null && HttpMethods.Equals(route.Method, http.Request.Method))
+        {
+            if (!route.IsPublic)
+                guard.RequireToken(http);
             return route.Handler(http);
+        }
         http.Response.StatusCode = route is null ? StatusCodes.Status404NotFound : StatusCodes.Status405MethodNotAllowed;
         if (route is not null)
             http.Response.Headers.Allow = route.Method;
@@ -49,5 +57,5 @@ internal sealed class RouteTable
         return route;
     }
 
-    private sealed record Route(string Method, RequestDelegate Handler);
+    private sealed record Route(string Method, RequestDelegate Handler, bool IsPublic = false);
 }

@@ -10,7 +10,7 @@ internal static class ProtoEndpoint
 
     private static readonly Lazy<byte[]> Text = new(Read);
 
-    public static void Map(RouteTable routes) => routes.MapGet($"/api/v11/{Name}", http =>
+    public static void Map(RouteTable routes) => routes.MapPublic($"/api/v11/{Name}", http =>
     {
         http.Response.ContentType = "text/plain; charset=utf-8";
         http.Response.ContentLength = Text.Value.Length;

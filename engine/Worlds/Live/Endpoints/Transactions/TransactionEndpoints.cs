@@ -47,9 +47,7 @@ internal sealed class TransactionEndpoints(EndpointContext context)
 
     private static void AddHeaders(IHeaderDictionary headers, Refusal refusal, byte[] transaction)
     {
-        if (refusal.Status == StatusCodes.Status401Unauthorized)
-            headers.WWWAuthenticate = "Bearer";
-        else if (refusal.Status == StatusCodes.Status504GatewayTimeout)
+        if (refusal.Status == StatusCodes.Status504GatewayTimeout)
             headers.Location = $"{Path}/{TransactionIntake.IdOf(transaction)}"; // A gateway learns from it which node to ask.
     }
 

@@ -1,10 +1,8 @@
 using System.Diagnostics;
 using System.Globalization;
 using System.Security.Cryptography;
-using System.Text;
 using Aurigraph.Live.Endpoints.Connections;
 using Aurigraph.Live.Endpoints.Replies;
-using Aurigraph.Live.Endpoints.Serving;
 using Aurigraph.Live.Endpoints.Telemetry;
 using Aurigraph.Live.Nodes;
 using Aurigraph.Live.Time;
@@ -35,17 +33,12 @@ internal sealed class TransactionIntake(EndpointContext context)
     /// <summary>Returns the ID of a transaction.</summary>
     public static string IdOf(ReadOnlySpan<byte> transaction) => Convert.ToHexStringLower(SHA256.HashData(transaction))[..IdLength];
 
-    /// <summary>Checks that the node admits transactions, and that the request has its token.</summary>
+    /// <summary>Checks that the node admits transactions, and that the request has the TLS that they need.</summary>
     public void RequirePermission(HttpContext http)
     {
         if (!context.View.Identity.Admits)
             throw new RequestRefusedException(NotAdmitting(context.View.Identity));
-        if (context.Settings.RequiresTls && !OptionalTls.Protects(http))
-            throw new RequestRefusedException(new Refusal(StatusCodes.Status403Forbidden,
-                "this node accepts transactions only over TLS", "the same port with https, and the authority of `live.certificates`"));
-        if (!IsAuthorized(http.Request))
-            throw new RequestRefusedException(new Refusal(StatusCodes.Status401Unauthorized,
-                "this node accepts transactions only with its token", "the header Authorization: Bearer TOKEN"));
+        context.Guard.RequireTls(http);
     }
 
     /// <summary>Submits a transaction that <see cref="TransactionBytes"/> has checked.</summary>
@@ -127,18 +120,6 @@ internal sealed class TransactionIntake(EndpointContext context)
                 $"the ledger has no room for this code: it holds {stored.Count} contracts with {stored.Bytes} bytes",
                 $"at most {ContractStore.CountMax} contracts and {ContractStore.BytesMax} bytes in all; none is ever removed",
                 Reason: "full"));
-    }
-
-    /// <summary>Compares the token of a request in constant time. Digests hide the length, too. The name of the scheme may have any
-    /// case (RFC 9110, 11.1).</summary>
-    private bool IsAuthorized(HttpRequest request)
-    {
-        const string Scheme = "Bearer ";
-        if (context.Settings.Token is not { } token)
-            return true;
-        string header = request.Headers.Authorization.ToString();
-        return header.StartsWith(Scheme, StringComparison.OrdinalIgnoreCase) && CryptographicOperations.FixedTimeEquals(
-            SHA256.HashData(Encoding.UTF8.GetBytes(header[Scheme.Length..])), SHA256.HashData(Encoding.UTF8.GetBytes(token)));
     }
 
     private VirtualTime DueOf(HttpRequest request) =>

@@ -1,10 +1,9 @@
 using System.Net.Http;
-using System.Net.Http.Headers;
-using System.Security.Cryptography.X509Certificates;
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using Aurigraph.Experiment;
 using Aurigraph.Live.Network;
+using Aurigraph.Live.Nodes;
 using Aurigraph.Live.Time;
 using Aurigraph.Node.Ports;
 using Aurigraph.Units;
@@ -105,8 +104,11 @@ internal sealed class PublicEndpoint(
 
     private async Task<JsonObject> ReadInfoAsync(HttpClient client, CancellationToken cancellation)
     {
-        string text = await client.GetStringAsync(new Uri("/api/v11/info", UriKind.Relative), cancellation).ConfigureAwait(false);
-        var info = JsonNode.Parse(text) as JsonObject;
+        using HttpResponseMessage reply =
+            await client.GetAsync(new Uri("/api/v11/info", UriKind.Relative), cancellation).ConfigureAwait(false);
+        var info = JsonNode.Parse(await reply.Content.ReadAsStringAsync(cancellation).ConfigureAwait(false)) as JsonObject;
+        if (!reply.IsSuccessStatusCode)
+            throw new HttpRequestException($"{info?["error"] ?? reply.ReasonPhrase}");
         if (info?["network"] is not JsonObject network || $"{network["node_id"]}" != node.ToString()
             || $"{network["network_id"]}" != experiment.Live.Cluster)
             throw new HttpRequestException("another node or program answers there");
@@ -115,29 +117,11 @@ internal sealed class PublicEndpoint(
         return info;
     }
 
-    private Uri UriOf(int port) => new UriBuilder(security is null ? Uri.UriSchemeHttp : Uri.UriSchemeHttps, http.Host, port).Uri;
+    private Uri UriOf(int port) => NodeClients.UriOf(http with { Port = port }, security);
 
     /// <summary>Makes a channel to the node's gRPC port. The caller disposes of it.</summary>
     public GrpcChannel Grpc(int port) =>
         GrpcChannel.ForAddress(UriOf(port), new GrpcChannelOptions { HttpClient = Client(port), DisposeHttpClient = true });
 
-    private HttpClient Client(int port)
-    {
-        SocketsHttpHandler handler = new()
-        {
-            UseProxy = false,
-            UseCookies = false,
-            AllowAutoRedirect = false,
-            ActivityHeadersPropagator = null,
-            EnableMultipleHttp2Connections = true,
-        };
-        if (security is not null)
-        {
-            handler.SslOptions.RemoteCertificateValidationCallback =
-                (_, shown, _, _) => security.ErrorOf(shown as X509Certificate2, node) is null;
-        }
-        HttpClient client = new(handler) { BaseAddress = UriOf(port), Timeout = Timeout.InfiniteTimeSpan };
-        client.DefaultRequestHeaders.Authorization = token is null ? null : new AuthenticationHeaderValue("Bearer", token);
-        return client;
-    }
+    private HttpClient Client(int port) => NodeClients.Create(node, http with { Port = port }, token, security, Timeout.InfiniteTimeSpan);
 }
