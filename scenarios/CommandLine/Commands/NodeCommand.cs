@@ -117,6 +117,8 @@ internal static class NodeCommand
                 $"name one such as {scenario.Experiment.Deployment.AllNodes.First()}.";
         if (otlp is not null && !Uri.TryCreate(otlp, UriKind.Absolute, out _))
             return $"--otlp: '{otlp}' is not a URL; write one such as http://127.0.0.1:4318.";
+        if (LiveSupport.OfAccountSecret(scenario.Experiment).FirstOrDefault() is { } unusable)
+            return $"{scenario.File}: {unusable}";
         return !onlyReads && LiveSupport.OfNodes(scenario.Experiment).FirstOrDefault() is { } unsupported
             ? $"{scenario.File}: {unsupported}" : null;
     }

@@ -1,4 +1,6 @@
 using Aurigraph.Experiment;
+using Aurigraph.Live.Network;
+using Aurigraph.Live.Transactions;
 using Aurigraph.Node.Transactions;
 using Aurigraph.Testbed.Emulation;
 using Aurigraph.Testbed.Faults;
@@ -45,6 +47,20 @@ public static class LiveSupport
         if (!experiment.Consensus.Protocol.ToleratesFailures && experiment.FirstMembers.Skip(1).Any())
             yield return $"consensus.protocol: `{experiment.Consensus.Protocol.Name}` loses acknowledged transactions if one " +
                 "validator loses its disk; live runs need another protocol, or a single validator";
+    }
+
+    /// <summary>Returns an error if the secret of the accounts cannot be used on this machine. Even a digest needs it.</summary>
+    public static IEnumerable<string> OfAccountSecret(ExperimentDefinition experiment)
+    {
+        try
+        {
+            _ = AccountKeys.FingerprintOf(experiment);
+            return [];
+        }
+        catch (ClusterSecretException refusal)
+        {
+            return [$"live.accountSecret: {refusal.Message}"];
+        }
     }
 
     /// <summary>Returns an error for each setting of the load that the hosts of a cluster do not support. Each has a driver of its own, for

@@ -50,11 +50,8 @@ public sealed class LoadDriver : IAsyncDisposable
         (_warmup, _loadTime) = (experiment.Warmup, experiment.LoadTime);
         NodeId[] origins = [.. targets.Keys.Order()];
         (_experiment, _admitting) = (experiment, origins);
-        CertificateFiles? certificates = experiment.Live.Certificates;
-        Security = certificates is null
-            ? null
-            : NetworkSecurity.Load(certificates.Certificate, certificates.PrivateKey, certificates.Authority);
-        Keys = experiment.Crypto.Scheme == SignatureScheme.None ? null : new AccountKeys(experiment.Crypto.Scheme, experiment.Seed);
+        Security = NetworkSecurity.Of(experiment.Live);
+        Keys = AccountKeys.Of(experiment);
         var options = new ClientOptions
         {
             Cluster = experiment.Live.Cluster,
@@ -328,6 +325,6 @@ public sealed class LoadDriver : IAsyncDisposable
         NodeAddress http = target with { Port = Math.Min(target.Port + 1, ushort.MaxValue) };
         Workload workload = _experiment.Workload;
         double peakTps = ClientStreams.HighestRate(workload) * ClientStreams.BusiestShare(workload, _admitting.Length);
-        return new PublicEndpoint(_experiment, node, http, token, workload.UsesTls ? Security : null, peakTps);
+        return new PublicEndpoint(_experiment, node, http, token, ClientTls.IsUsed(_experiment) ? Security : null, peakTps);
     }
 }

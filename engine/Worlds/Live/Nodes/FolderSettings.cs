@@ -11,13 +11,14 @@ internal static class FolderSettings
     /// <summary>Returns the settings of a scenario.</summary>
     public static LedgerSettings Of(ExperimentDefinition experiment) => LedgerSetup.FolderOf(experiment) with
     {
+        KeyFingerprint = AccountKeys.FingerprintOf(experiment),
         IsSigned = experiment.Crypto.Scheme == SignatureScheme.None ? null : transaction => IsSigned(experiment, transaction),
     };
 
     /// <summary>The rule for groups accepts what any protocol version has admitted.</summary>
     private static bool IsSigned(ExperimentDefinition experiment, ReadOnlyMemory<byte> transaction)
     {
-        using var keys = new AccountKeys(experiment.Crypto.Scheme, experiment.Seed);
+        using AccountKeys keys = AccountKeys.Of(experiment)!;
         bool isValid = false;
         new TransferVerifier(keys).VerifyTogether([transaction], new Span<bool>(ref isValid));
         return isValid;

@@ -19,6 +19,9 @@ public sealed record LedgerSettings(
     /// <summary>Returns whether a transaction has a valid signature by these settings; null if there are no signatures.</summary>
     public Func<ReadOnlyMemory<byte>, bool>? IsSigned { get; init; }
 
+    /// <summary>The fingerprint of the secret from which the keys of the accounts follow; null if they follow from the seed.</summary>
+    public string? KeyFingerprint { get; init; }
+
     /// <summary>The name and the version of the user's own application; empty for the built-in one, which a folder does not name.</summary>
     public string Application { get; init; } = "";
 
@@ -53,7 +56,9 @@ public sealed record LedgerSettings(
         yield return ("crypto.scheme", Scheme);
         if (Application.Length > 0)
             yield return (StoredSettings.ApplicationKey, Application + Schedule.Encode());
+        // Both sources of keys share a line, because only the lines that a folder and a scenario both have are compared.
+        string keys = KeyFingerprint is null ? Seed.ToString(CultureInfo.InvariantCulture) : $"unused, live.accountSecret {KeyFingerprint}";
         if (Crypto.Scheme != SignatureScheme.None)
-            yield return ("seed", Seed.ToString(CultureInfo.InvariantCulture));
+            yield return ("seed", keys);
     }
 }

@@ -56,7 +56,7 @@ public sealed class GrpcEndpointTests : IAsyncLifetime, IDisposable
     }
 
     [Fact]
-    public async Task Submitting_needs_the_token_and_reading_a_status_does_not()
+    public async Task Submitting_and_reading_need_the_token()
     {
         await StartAsync(new EndpointSettings { Token = Token });
         using AsyncDuplexStreamingCall<SubmitRequest, SubmitResult> stream = Calls.SubmitStream(deadline: Deadline);
@@ -67,7 +67,10 @@ public sealed class GrpcEndpointTests : IAsyncLifetime, IDisposable
         Assert.Empty(_view.Submitted);
         Transaction admitted = await Calls.SubmitAsync(Transfer(1), Bearer(Token));
         _view.Known[admitted.Id] = Status(admitted.Id, "FINALIZED", _view.Submitted.Single());
-        Transaction found = await Calls.GetStatusAsync(new StatusRequest { Id = admitted.Id });
+        await FailsAsync(StatusCode.Unauthenticated, Calls.GetStatusAsync(new StatusRequest { Id = admitted.Id }).ResponseAsync);
+        await FailsAsync(StatusCode.Unauthenticated, Calls.GetAccountsAsync(new AccountsRequest { Addresses = { 7 } }).ResponseAsync);
+        await FailsAsync(StatusCode.Unauthenticated, Calls.GetRecordAsync(new RecordRequest()).ResponseAsync);
+        Transaction found = await Calls.GetStatusAsync(new StatusRequest { Id = admitted.Id }, Bearer(Token));
         Assert.Equal((TransactionState.Finalized, FakeNodeView.Admission), (found.Status, found.CreatedAt.ToDateTimeOffset()));
 
         static Metadata Bearer(string token) => new() { { "authorization", $"Bearer {token}" } };
@@ -346,12 +349,12 @@ public sealed class GrpcEndpointTests : IAsyncLifetime, IDisposable
     }
 
     [Fact]
-    public async Task Accounts_come_in_the_order_of_the_request_and_need_no_token()
+    public async Task Accounts_come_in_the_order_of_the_request()
     {
         _view.Accounts = new(
             (accounts, answer) => answer([.. accounts.Select(a => new AccountReading(10 * a, a == 7 ? 3UL : null, new LogIndex(19)))]),
             () => null);
-        await StartAsync(new EndpointSettings { Token = Token });
+        await StartAsync(new EndpointSettings());
 
         AccountsReply reply = await Calls.GetAccountsAsync(new AccountsRequest { Addresses = { 9, 7, 9 } });
 

@@ -3,6 +3,7 @@ using System.Security.Cryptography;
 using System.Text;
 using Aurigraph.Consensus;
 using Aurigraph.Experiment;
+using Aurigraph.Live.Transactions;
 using Aurigraph.Storage.Folders;
 using Aurigraph.Worlds;
 
@@ -25,7 +26,7 @@ public static class NetworkTerms
         ("`consensus.dissemination`", e => $"{e.Consensus.Dissemination}"),
         ("`consensus.leaseReads` or the times of leases", e => Leases(e.Consensus)),
         ("`crypto.scheme` or `crypto.verify`", e => $"{e.Crypto.Scheme} {(IsSigned(e) ? e.Crypto.Verify.ToString() : "")}"),
-        ("`seed`", e => $"{(IsSigned(e) ? e.Seed : 0)}"), // The keys of the accounts follow from it.
+        ("`seed` or `live.accountSecret`", e => $"{AccountKeys.FingerprintOf(e) ?? (object)(IsSigned(e) ? e.Seed : 0)}"),
         ("the size of transactions", e => $"{e.Workload.TransactionSize.Bytes} {e.Crypto.SignatureSize.Bytes}"),
         ("`workload.accounts.count` or `workload.records`", e => $"{e.Workload.Accounts.Count}{InitialRecords(e)}"),
         ("`workload.submitTo`", e => $"{e.Workload.SubmitTo}"),
@@ -36,6 +37,7 @@ public static class NetworkTerms
     ];
 
     /// <summary>Computes the digest of a scenario: <see cref="SocketNetworkOptions.DigestSize"/> bytes.</summary>
+    /// <exception cref="ClusterSecretException">The secret of the accounts cannot be used.</exception>
     public static ReadOnlyMemory<byte> DigestOf(ExperimentDefinition experiment)
     {
         string[] values = [.. Terms.Select(t => t.Value(experiment).ToString(CultureInfo.InvariantCulture))];
