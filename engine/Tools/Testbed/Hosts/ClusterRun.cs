@@ -106,6 +106,7 @@ internal sealed class ClusterRun(LoadedScenario scenario, ExperimentDefinition e
             {
                 Listen = experiment.Live.Listen is "0.0.0.0" or "::" ? experiment.Live.Listen : site.Place.Address,
                 Addresses = _addresses,
+                Access = LiveSession.LeavesCredentialsToRollout(experiment.Live) ? ClientAccess.Open : experiment.Live.Access,
                 Secret = secret is null ? experiment.Live.Secret : $"{site.Place.Folder}/{LiveSession.SecretName}",
             };
             Container[] containers = ContainersOf(site.Id);
@@ -137,6 +138,7 @@ internal sealed class ClusterRun(LoadedScenario scenario, ExperimentDefinition e
         ScenarioReading reading = ScenarioReader.ReadText(ExportUses.YamlFor(scenario.Reading, live), LiveSession.ScenarioName,
         [
             $"live.listen={YamlString.Quoted(live.Listen)}", $"live.addresses=[{string.Join(", ", addresses)}]",
+            .. live.Access == ClientAccess.Open ? ["live.access=open"] : (string[])[],
             .. live.Secret is { } file ? [$"live.secret={YamlString.Quoted(file)}"] : (string[])[],
         ]);
         return reading.IsValid ? reading.ResolvedYaml : throw Refusal($"{scenario.File} cannot be given to the hosts: {reading.Errors[0]}");

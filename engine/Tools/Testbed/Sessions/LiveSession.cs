@@ -71,6 +71,11 @@ public static class LiveSession
         }
     }
 
+    /// <summary>Whether a scenario is closed by credentials that only its rollout will have. A run, whose ledger is thrown away, does
+    /// without them.</summary>
+    internal static bool LeavesCredentialsToRollout(LiveSettings live) =>
+        live.NeedsCredentials && (live.Token is null || live.Certificates is null);
+
     /// <summary>Checks before a run that the files of the nodes can be kept in a folder, and creates it. Null is no folder.</summary>
     internal static void EnsureKeepable(string? folder)
     {
@@ -162,6 +167,8 @@ public static class LiveSession
             ClusterSecret.Create(secretFile);
             changes.Add($"live.secret='{secretFile.Replace("'", "''", StringComparison.Ordinal)}'");
         }
+        if (LeavesCredentialsToRollout(scenario.Experiment.Live))
+            changes.Add("live.access=open");
         if (changes.Count == 0)
             return scenario.Reading;
         ScenarioReading reading = ScenarioReader.Read(scenario.File, [.. scenario.Overrides, .. changes]);
