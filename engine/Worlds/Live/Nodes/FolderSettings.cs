@@ -11,12 +11,13 @@ internal static class FolderSettings
     /// <summary>Returns the settings of a scenario.</summary>
     public static LedgerSettings Of(ExperimentDefinition experiment) => LedgerSetup.FolderOf(experiment) with
     {
+        KeyFingerprint = AccountKeys.FingerprintOf(experiment),
         IsSigned = experiment.Crypto.Scheme == SignatureScheme.None ? null : transaction => IsSigned(experiment, transaction),
     };
 
     private static bool IsSigned(ExperimentDefinition experiment, ReadOnlyMemory<byte> transaction)
     {
-        using var keys = new AccountKeys(experiment.Crypto.Scheme, experiment.Seed);
+        using AccountKeys keys = AccountKeys.Of(experiment)!;
         return new TransferVerifier(keys).Verify(transaction);
     }
 }
