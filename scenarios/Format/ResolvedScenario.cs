@@ -65,6 +65,7 @@ internal sealed record ResolvedScenario(KeyValues Root, ExperimentDefinition Ful
         // The experiment then lacks its application, so the other checks would report errors that the scenario does not have.
         if (context.Errors.Count > 0)
             return null;
+        ConsensusChecks.OfChosenTimers(root, experiment.Consensus, context);
         ExecutionChecks.Run(root, experiment.OwnApplication(), context);
         ApplicationChecks.Limits(root, experiment, context);
         MixChecks.Run(root, experiment, context);

@@ -9,6 +9,7 @@ public sealed class ScenarioWarningsTests
           containers:
             - { role: validator, count: 3, cores: 4, memory: 1GB, region: here }
             - { role: business, cores: 4, memory: 1GB, region: here }
+        consensus: { electionTimeout: 120ms, heartbeat: 40ms }
         costs: free
         batching: { maxTransactions: 5 }
         workload: { stages: [ { rate: 1K/s, for: rest } ] }
@@ -108,7 +109,7 @@ public sealed class ScenarioWarningsTests
             .Single(warning => warning.Code == "batching.never-fills").Text);
 
     [Fact]
-    public void The_timeout_is_compared_with_the_slowest_quorum_rather_than_the_slowest_validator()
+    public void The_timeout_is_compared_with_the_most_distant_validators()
     {
         string far = Quiet.Replace("count: 3", "count: 2", StringComparison.Ordinal)
             .Replace("    - { role: business", "    - { role: validator, cores: 4, memory: 1GB, region: far }\n    - { role: business",
@@ -116,7 +117,7 @@ public sealed class ScenarioWarningsTests
             + "network: { links: [ { from: here, to: far, latency: 70ms }, { from: here, to: here, latency: 1ms } ] }\n";
         ScenarioWarning warning = Assert.Single(Warnings(far));
         Assert.Equal("consensus.timeout-within-round-trip", warning.Code);
-        Assert.Contains("from validator-3", warning.Text, StringComparison.Ordinal);
+        Assert.Contains("between validator-1 and validator-3", warning.Text, StringComparison.Ordinal);
     }
 
     private static IReadOnlyList<ScenarioWarning> Warnings(string text, params string[] overrides)

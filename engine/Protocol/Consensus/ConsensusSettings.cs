@@ -15,7 +15,8 @@ public record ConsensusSettings
     /// <summary>The quorum rule for elections and commits.</summary>
     public QuorumRule Quorum { get; init; } = QuorumRule.Majority;
 
-    /// <summary>The shortest time without a leader before an election. Each election timeout is drawn from [min, max).</summary>
+    /// <summary>The shortest time without a leader before an election. Each election timeout is drawn from [min, max). The default
+    /// timers suit a LAN; a scenario that states none gets longer ones if its validators need them.</summary>
     public Duration ElectionTimeoutMin { get; init; } = Duration.FromMilliseconds(120);
 
     /// <summary>The upper bound of the election timeout, exclusive.</summary>

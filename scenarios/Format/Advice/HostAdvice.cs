@@ -1,5 +1,6 @@
 using System.Globalization;
 using Aurigraph.Experiment;
+using Aurigraph.Scenarios.Building;
 using Aurigraph.Units;
 
 namespace Aurigraph.Scenarios.Advice;
@@ -39,8 +40,7 @@ internal static class HostAdvice
             $"but only {Megabytes(room)} are available: the host may run out of memory before a container reaches its limit.");
     }
 
-    /// <summary>Warns if quotas stop a leader for too long. A busy container stands still for period x (1 - quota / cores) in each
-    /// period.</summary>
+    /// <summary>Warns if quotas stop a leader for too long.</summary>
     private static void Quotas(ExperimentDefinition experiment, WarningList warnings)
     {
         Deployment deployment = experiment.Deployment;
@@ -50,7 +50,7 @@ internal static class HostAdvice
         {
             Container container = same.First();
             int cores = deployment.CoresAtOnce(container);
-            Duration stall = deployment.QuotaPeriod * (1 - (container.Cores / cores));
+            Duration stall = ValidatorDelays.StallOf(container, deployment);
             Duration silence = stall + experiment.Consensus.Heartbeat;
             string who = same.Count() == 1 ? container.Id : $"{container.Id} to {same.Last().Id}";
             warnings.When(silence >= timeout, "host.quota-stall-near-timeout",

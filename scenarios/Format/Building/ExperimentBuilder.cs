@@ -1,3 +1,4 @@
+using Aurigraph.Consensus;
 using Aurigraph.Experiment;
 using Aurigraph.Scenarios.Keys;
 using Aurigraph.Scenarios.Shapes;
@@ -10,6 +11,13 @@ internal static class ExperimentBuilder
 {
     /// <summary>Builds the experiment.</summary>
     public static ExperimentDefinition Build(KeyValues root, Deployment deployment, IReadOnlyList<Threshold> thresholds)
+    {
+        ExperimentDefinition stated = AsStated(root, deployment, thresholds);
+        ConsensusSettings consensus = ElectionTimers.Of(stated, root.Get(ScenarioKeys.Consensus));
+        return stated with { Consensus = consensus, Network = NetworkBuilder.WithChunkFor(stated.Network, consensus) };
+    }
+
+    private static ExperimentDefinition AsStated(KeyValues root, Deployment deployment, IReadOnlyList<Threshold> thresholds)
     {
         Duration warmup = root.Get(ScenarioKeys.Warmup);
         Duration duration = root.Get(ScenarioKeys.Duration);
@@ -31,7 +39,7 @@ internal static class ExperimentBuilder
             Duration = duration,
             Drain = DrainFor(root.Get(ScenarioKeys.Drain), batching.Get(NodeKeys.BatchMaxDelay)),
             Deployment = deployment,
-            Network = NetworkBuilder.Build(root.Get(ScenarioKeys.Network), ConsensusKeys.Settings(root.Get(ScenarioKeys.Consensus))),
+            Network = NetworkBuilder.Build(root.Get(ScenarioKeys.Network)),
             Consensus = ConsensusKeys.Settings(root.Get(ScenarioKeys.Consensus)),
             Batching = new BatchingSettings(batching.Get(NodeKeys.BatchMaxTransactions), batching.Get(NodeKeys.BatchMaxBytes),
                 batching.Get(NodeKeys.BatchMaxDelay), batching.Get(NodeKeys.BatchWindow))

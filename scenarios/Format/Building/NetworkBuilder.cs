@@ -40,13 +40,9 @@ internal static class NetworkBuilder
         }
     }
 
-    /// <summary>Builds the network.</summary>
-    public static NetworkModel Build(KeyValues network, ConsensusSettings consensus)
-    {
-        NetworkModel model = AsStated(network);
-        bool isUsual = model.Chunk.Bytes == NetworkKeys.UsualChunkBytes;
-        return isUsual ? model with { Chunk = ChunkThatSparesAppends(model, consensus) } : model;
-    }
+    /// <summary>Shortens the usual chunk if the timers need that.</summary>
+    public static NetworkModel WithChunkFor(NetworkModel model, ConsensusSettings consensus) =>
+        model.Chunk.Bytes == NetworkKeys.UsualChunkBytes ? model with { Chunk = ChunkThatSparesAppends(model, consensus) } : model;
 
     /// <summary>An append with bodies may wait for a chunk of another connection where it leaves and where it arrives. That must not hold
     /// up commits for an election time-out. Only a load that fills the chunks shows that they are too long.</summary>
@@ -59,7 +55,8 @@ internal static class NetworkBuilder
         return slack > Duration.Zero ? new ByteCount((long)Math.Clamp(bytes, PacketBytes, model.Chunk.Bytes)) : model.Chunk;
     }
 
-    private static NetworkModel AsStated(KeyValues network)
+    /// <summary>Builds the network.</summary>
+    public static NetworkModel Build(KeyValues network)
     {
         KeyValues standard = network.Get(NetworkKeys.Default);
         KeyValues local = network.Get(NetworkKeys.Local);

@@ -42,7 +42,7 @@ internal static class RepetitionChecks
     private static void Heartbeats(KeyValues root, Duration end, ReadContext context)
     {
         // With a usual heartbeat, only a run of weeks gets there, and the nodes of a rollout are meant to run that long.
-        if (root.TryGet(ScenarioKeys.Consensus, out KeyValues? consensus) && consensus.TryGet(ConsensusKeys.Heartbeat, out Duration beat)
+        if (root.TryGet(ScenarioKeys.Consensus, out KeyValues? consensus) && consensus.GetOr(ConsensusKeys.Heartbeat, null) is { } beat
             && beat < Duration.FromMilliseconds(1) && end.Seconds / beat.Seconds > RepeatsMax)
             context.Errors.Add(consensus.At(ConsensusKeys.Heartbeat), consensus.PathOf(ConsensusKeys.Heartbeat),
                 $"a leader would send {NumberFormat.Count(end.Seconds / beat.Seconds)} heartbeats; the limit is " +

@@ -88,8 +88,7 @@ public sealed record Needs(DraftChoices Choices)
             Remarks = unordered is null ? [] : [unordered],
             Network = Network,
             Hosts = [.. Enumerable.Range(1, Servers ?? 0).Select(Host)],
-            Settings = (isDistant ? "consensus: { electionTimeout: 1s, heartbeat: 100ms }  # several round trips between regions\n" : "")
-                + (Signatures is null ? "" : $"crypto: {{ scheme: {Signatures} }}\n"),
+            Settings = Signatures is null ? "" : $"crypto: {{ scheme: {Signatures} }}\n",
             WarmupSeconds = isDistant ? 8 : 2,
             Finality = Finality ?? Duration.FromMilliseconds(isDistant ? 1_000 : 200),
             Percentile = Percentile,

@@ -7,6 +7,8 @@ namespace Aurigraph.Scenarios.Keys;
 /// <summary>Keys of <c>consensus</c>. Their defaults are in <see cref="ConsensusSettings"/>.</summary>
 internal static class ConsensusKeys
 {
+    private static readonly QuantityShape<Duration?> Timer = Quantities.OptionalTime.Positive().Or("auto", null);
+
     public static readonly Key<Duration> TimeoutMin = new("min", Quantities.Time.Positive(),
         "Shortest election timeout.") { IsRequired = true };
     public static readonly Key<Duration> TimeoutMax = new("max", Quantities.Time.Positive(),
@@ -23,15 +25,14 @@ internal static class ConsensusKeys
         new ChoiceShape<QuorumRule>(("majority", QuorumRule.Majority), ("supermajority", QuorumRule.Supermajority)),
         s => s.Quorum, (s, value) => s with { Quorum = value },
         "Validators needed to elect a leader or to commit. `majority`: floor(n/2) + 1. `supermajority`: n - floor((n-1)/3).");
-    public static readonly ConsensusKey<Either<Duration>> ElectionTimeout = new("electionTimeout",
-        new EitherShape<Duration>(Quantities.Time.Positive(), TimeoutRange),
-        s => new Either<Duration>(s.ElectionTimeoutMin, null),
-        (s, value) => s with { ElectionTimeoutMin = Range(value).Min, ElectionTimeoutMax = Range(value).Max },
+    public static readonly ConsensusKey<Either<Duration?>> ElectionTimeout = new("electionTimeout",
+        new EitherShape<Duration?>(Timer, TimeoutRange), _ => new Either<Duration?>(null, null),
+        (s, value) => Range(value) is var (min, max) ? s with { ElectionTimeoutMin = min, ElectionTimeoutMax = max } : s,
         "Time without a leader until a validator starts an election. It is drawn anew for each election: from [t, 2t), " +
-        "or from [min, max).");
-    public static readonly ConsensusKey<Duration> Heartbeat = new("heartbeat", Quantities.Time.Positive(),
-        s => s.Heartbeat, (s, value) => s with { Heartbeat = value },
-        "Time between heartbeats of the leader. It must be shorter than the election timeout.");
+        "or from [min, max). `auto`: 120ms on a LAN, and longer if distances, disks, pauses or the heartbeat need it.");
+    public static readonly ConsensusKey<Duration?> Heartbeat = new("heartbeat", Timer,
+        _ => null, (s, value) => s with { Heartbeat = value ?? s.Heartbeat },
+        "Time between heartbeats of the leader. It must be shorter than the election timeout. `auto`: 40ms, or what suits that timeout.");
     public static readonly ConsensusKey<Duration> HeartbeatJitter = new("heartbeatJitter", Quantities.Time,
         s => s.HeartbeatJitter, (s, value) => s with { HeartbeatJitter = value },
         "Each heartbeat interval is extended by a random time from [0, jitter).");
@@ -91,12 +92,21 @@ internal static class ConsensusKeys
         Applies = (values, key) => !values.TryGet(Protocol, out OrderingProtocol? protocol) || !protocol.UnknownKeys.Contains(key.Name),
     };
 
-    /// <summary>Builds the settings from keys that were read without errors.</summary>
+    /// <summary>Builds the settings from keys that were read without errors. A timer with <c>auto</c> is that of a LAN.</summary>
     public static ConsensusSettings Settings(KeyValues consensus) =>
         Group.Keys.OfType<IConsensusKey>().Aggregate(ConsensusSettings.Default, (settings, key) => key.Apply(settings, consensus));
 
-    /// <summary>The range that election timeouts are drawn from.</summary>
-    public static (Duration Min, Duration Max) Range(Either<Duration> timeout) => timeout.Group is { } range
-        ? (range.Get(TimeoutMin), range.Get(TimeoutMax))
-        : (timeout.Scalar, timeout.Scalar * 2L);
+    /// <summary>The range that election timeouts are drawn from; null for <c>auto</c>.</summary>
+    public static (Duration Min, Duration Max)? Range(Either<Duration?> timeout) => timeout switch
+    {
+        { Group: { } range } => (range.Get(TimeoutMin), range.Get(TimeoutMax)),
+        { Scalar: { } shortest } => (shortest, shortest * 2L),
+        _ => null,
+    };
+
+    /// <summary>Whether a group without errors has an election timeout other than <c>auto</c>.</summary>
+    public static bool StatesTimeout(KeyValues consensus) => Range(consensus.Get(ElectionTimeout)) is not null;
+
+    /// <summary>Whether a group without errors has a heartbeat other than <c>auto</c>.</summary>
+    public static bool StatesHeartbeat(KeyValues consensus) => consensus.Get(Heartbeat) is not null;
 }

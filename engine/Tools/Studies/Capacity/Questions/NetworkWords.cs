@@ -1,3 +1,4 @@
+using Aurigraph.Consensus;
 using Aurigraph.Experiment;
 using Aurigraph.NetworkModels;
 using Aurigraph.Runs;
@@ -16,9 +17,8 @@ internal static class NetworkWords
     /// <summary>The keys of a network that describe its long distances, or are sized for them.</summary>
     private static readonly string[] OfDistance = ["regions", "links", "window", "peerBuffer"];
 
-    /// <summary>Timers for several round trips between continents, as <c>init</c> writes them.</summary>
-    private static readonly (Duration Timeout, Duration Heartbeat) DistantTimers =
-        (Duration.FromSeconds(1), Duration.FromMilliseconds(100));
+    private static readonly string[] OpenTimers =
+        ["consensus.electionTimeout=auto", "consensus.heartbeat=auto", "consensus.leaseReads=false"];
 
     /// <summary>A network without links keeps the scenario's links. A network with other regions spreads the containers.</summary>
     /// <exception cref="QuestionException">The containers cannot be spread.</exception>
@@ -35,7 +35,8 @@ internal static class NetworkWords
         if (own.MessageBatching.MaxDelay > Duration.Zero && other.MessageBatching.MaxDelay == Duration.Zero)
             kept.Add("messageBatching");
         bool isPlaced = regions.Length == 0 || Used(scenario, regions).Length > 1;
-        return [.. named, .. Copied(scenario.Reading, kept), .. isPlaced ? [] : Spread(scenario, regions, least: 2)];
+        string[] changes = [.. named, .. Copied(scenario.Reading, kept)];
+        return isPlaced ? changes : WithTimers(scenario, [.. changes, .. Spread(scenario, regions, least: 2)]);
     }
 
     /// <summary>Spreads the containers over so many regions: the scenario's if it has enough, or else the catalog's.</summary>
@@ -46,11 +47,22 @@ internal static class NetworkWords
         if (Math.Max(1, used.Length) == count)
             return [];
         if (own.Length >= count)
-            return Spread(scenario, [.. used.Union(own).Take(count)], count);
+            return WithTimers(scenario, Spread(scenario, [.. used.Union(own).Take(count)], count));
         if (count > RegionsMax)
             throw new QuestionException($"the catalog has distances for only {RegionsMax} regions; ask for regions={RegionsMax}");
         ScenarioReading distant = ScenarioReader.ReadClosed("quickstart", [count > 3 ? "network=wan-5-regions" : "network=wan-3-regions"]);
-        return [.. Copied(distant, OfDistance), .. Spread(scenario, [.. RegionsOf(distant.Experiment!.Network).Take(count)], count)];
+        return WithTimers(scenario,
+            [.. Copied(distant, OfDistance), .. Spread(scenario, [.. RegionsOf(distant.Experiment!.Network).Take(count)], count)]);
+    }
+
+    /// <summary>Stated timers were meant for the old places. If the default ones for the new places are longer, they take over.</summary>
+    private static List<string> WithTimers(LoadedScenario scenario, List<string> spread)
+    {
+        ConsensusSettings? Read(string[] more) => DesignFile.Read(scenario, [.. spread, .. more]).Experiment?.Consensus;
+        if (Read(OpenTimers) is not { } needed || Read([])?.ElectionTimeoutMin >= needed.ElectionTimeoutMin
+            || needed.ElectionTimeoutMin == ConsensusSettings.Default.ElectionTimeoutMin)
+            return spread;
+        return [.. spread, $"consensus.electionTimeout={needed.ElectionTimeoutMin}", $"consensus.heartbeat={needed.Heartbeat}"];
     }
 
     private static string[] RegionsOf(NetworkModel network) =>
@@ -83,8 +95,6 @@ internal static class NetworkWords
             $"deployment.hosts[{index}].region={placed.GetValueOrDefault((true, host.Id), regions[0])}"));
         IEnumerable<string> containers = LayoutWords.Rewritten(scenario,
             LayoutWords.Containers(scenario).Select(one => (one.Entry, (string?)$"region={placed[PlaceOf(one.Container)]}")));
-        bool needsTimers = regions.Length > 1 && scenario.Experiment.Consensus.ElectionTimeoutMin < DistantTimers.Timeout;
-        string[] timers = [$"consensus.electionTimeout={DistantTimers.Timeout}", $"consensus.heartbeat={DistantTimers.Heartbeat}"];
-        return [.. hosts, .. containers, .. needsTimers ? timers : []];
+        return [.. hosts, .. containers];
     }
 }
