@@ -67,7 +67,7 @@ public sealed record CapacityStudy
     /// <summary>The search for a design, if no scenario sustains the planned load of <see cref="Subject"/>; otherwise null.</summary>
     public PlanAnswer? Search { get; init; }
 
-    /// <summary>The overrides with which that search began, such as a retention for the archives.</summary>
+    /// <summary>The overrides with which that search began, such as the protocol of the clients.</summary>
     public IReadOnlyList<string> SearchedWith { get; init; } = [];
 
     /// <summary>The steps that follow the best settings of the subject, up to its planned load; at most two.</summary>

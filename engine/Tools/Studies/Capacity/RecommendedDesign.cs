@@ -59,26 +59,24 @@ internal sealed class RecommendedDesign(CapacitySettings settings, IJobRunner jo
         [
             ("costs", e => e.Costs.Name), ("workload.client.protocol", e => e.Workload.Protocol.Name()),
             ("storage.state", e => e.Storage.State), ("storage.checkpointInterval", e => e.Storage.CheckpointInterval),
-            ("storage.nonces", e => e.Storage.Nonces), ("storage.retention", e => e.Storage.Retention),
+            ("storage.nonces", e => e.Storage.Nonces),
         ];
         static string Text(object? value) => value?.ToString()?.ToLowerInvariant() ?? "none";
         return [.. keys.Select(key => new PlanChange(key.Path, Text(key.Value(stated)), Text(key.Value(completed))))
             .Where(change => change.From != change.To)];
     }
 
-    /// <summary>Completes a scenario for an order. Without a retention, the price would be that of an archive which nobody asked for. A
-    /// scenario without a public protocol describes no network that has clients, so it gets the clients and nonces of a new one.</summary>
+    /// <summary>Completes a scenario for an order. A scenario without a public protocol describes no network that has clients, so it gets
+    /// the clients and nonces of a new one.</summary>
     private LoadedScenario ForOrder(LoadedScenario scenario)
     {
         ExperimentDefinition stated = scenario.Experiment;
-        string[] archive = stated.Storage.Retention is null && stated.Deployment.Containers.Any(DiskFootprint.Archives)
-            ? ["storage.retention=1d"] : [];
         string[] clients = stated is { Workload.Protocol: ClientProtocol.Driver, Costs: { Node.IsStated: true, Software: null } }
             ? NewNetwork : [];
         // Records would make whole checkpoints frequent.
         if (stated.RecordLimits().HasRecords)
             clients = [.. clients.Take(1)];
-        return Changed(scenario, [.. archive, .. clients]) ?? Changed(scenario, archive) ?? scenario;
+        return Changed(scenario, clients) ?? scenario;
     }
 
     /// <summary>The scenario with those of some overrides whose keys the user has not fixed; null if that is not valid.</summary>

@@ -60,8 +60,7 @@ public sealed class PlanRun
         {
             OnCalculated = order => progress?.Show(0.2, $"confirming {OrderWords.Purchase(order.Design.Bill)}"),
         };
-        // These designs may drop the archives, and say so.
-        var aims = new AimSearch(_scenario, _target, _rules with { Kept = [.. _rules.Kept.Except([Safeguard.Archives])] }, _runner);
+        var aims = new AimSearch(_scenario, _target, _rules, _runner);
         Task<PlanAnswer> ordering = WithAlternativesAsync(search);
         if (_rules.Machines is not null || (IsBrief && (await ordering.ConfigureAwait(false)).IsReached))
             return await ordering.ConfigureAwait(false);
