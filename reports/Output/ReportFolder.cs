@@ -197,7 +197,8 @@ internal static partial class ReportFolder
         catch (Exception e) when (e is IOException or UnauthorizedAccessException)
         {
             throw new ReportFolderException(target, $"{QuotedPath().Replace(e.Message, "").TrimEnd('.')}.",
-                "Choose a folder that can be written with --out, or free space and permissions there.", e);
+                "Choose a folder that can be written with --out, or free space and permissions there."
+                + (e is IOException ? SavedJobs.HintBeside(target) : ""), e);
         }
     }
 

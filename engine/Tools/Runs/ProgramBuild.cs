@@ -12,6 +12,9 @@ public static class ProgramBuild
     private const string Prefix = "Aurigraph.";
     private const int Digits = 8;
 
+    /// <summary>The same code generates another load if a user's program gives its application other settings.</summary>
+    private static readonly string UsersLoad = HostedApplication.OfProgram?.Code is { } own ? SampledLoad.DigestOf(own) : "";
+
     /// <summary>Hash of the libraries that simulate, 8 hexadecimal digits. Equal code that was built in the same folder has the same
     /// hash.</summary>
     public static string Id { get; } = Hash([]);
@@ -44,7 +47,7 @@ public static class ProgramBuild
         }
         foreach (Assembly library in OfUser())
             libraries.TryAdd(library.GetName().Name!, library.ManifestModule.ModuleVersionId);
-        string all = string.Join('\n', libraries.Select(l => $"{l.Key} {l.Value:N}"));
+        string all = string.Join('\n', libraries.Select(l => $"{l.Key} {l.Value:N}")) + UsersLoad;
         return Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(all)))[..Digits];
     }
 }

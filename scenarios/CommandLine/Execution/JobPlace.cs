@@ -74,7 +74,11 @@ internal sealed record JobPlace(int Slots, string? Cache, IPEndPoint Listen, Clu
         try
         {
             IJobRunner runner = coordinator ?? (IJobRunner)new LocalRunner(Slots);
-            CachingRunner? caching = Cache is null ? null : new CachingRunner(runner, Cache);
+            CachingRunner? caching = Cache is null ? null : new CachingRunner(runner, Cache)
+            {
+                OnUnwritable = problem => Display.Say($"Further simulations are not kept in {Cache}: {problem.Message.TrimEnd('.')}. "
+                    + "The work goes on. To free space, delete that folder afterwards."),
+            };
             T result = work(caching ?? runner);
             if (caching?.Reused > 0)
                 Display.Say($"Reused {Counted.Of(caching.Reused, "result")} from {Cache}.");

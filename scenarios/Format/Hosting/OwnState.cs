@@ -1,6 +1,9 @@
 using System.Collections;
+using System.Globalization;
 using System.Reflection;
 using System.Runtime.CompilerServices;
+using System.Security.Cryptography;
+using System.Text;
 using Aurigraph.Applications;
 using Aurigraph.Measurement;
 
@@ -33,6 +36,31 @@ public sealed class OwnState
             $"{NameOf(before.Field)} has changed while the application ran. Each real node has its own copy, which a restart resets, so "
             + "nodes may get different results. Keep all state in accounts.")),
     ];
+
+    /// <summary>A digest of the present values of an application's fields. It is the same in every process, and so tells whether a program
+    /// has passed other settings to the constructor.</summary>
+    public static string DigestOf(IApplication application) => DigestOf(
+        FieldsOf(application.GetType(), OfInstance | BindingFlags.Static).Select(field => field.GetValue(application)).ToArray(),
+        new(ReferenceEqualityComparer.Instance), depth: 0);
+
+    private static string DigestOf(object? value, Dictionary<object, string> known, int depth)
+    {
+        if (value is null || depth > DepthMax)
+            return "";
+        if (value is byte[] bytes)
+            return Convert.ToHexString(SHA256.HashData(bytes));
+        if (value is Delegate function)
+            return $"{function.Method} {DigestOf(function.Target, known, depth + 1)}";
+        if (PartsOf(value) is not { } parts)
+            return value is ValueType or string ? Convert.ToString(value, CultureInfo.InvariantCulture)! : value.GetType().Name;
+        if (!known.TryAdd(value, ""))
+            return known[value];
+        IEnumerable<string> digests = parts.Cast<object?>().Select(part => DigestOf(part, known, depth + 1));
+        // The order of a hash table differs between processes.
+        if (value is IEnumerable and not IList)
+            digests = digests.Order(StringComparer.Ordinal);
+        return known[value] = Convert.ToHexString(SHA256.HashData(Encoding.UTF8.GetBytes(string.Join('\0', digests))));
+    }
 
     private static bool IsOfUser(Type type) => UserLibraries.Contains(type.Assembly.GetName());
 

@@ -1,3 +1,6 @@
+using System.Runtime.InteropServices;
+using System.Security.Cryptography;
+using System.Text;
 using Aurigraph.Applications;
 using Aurigraph.Applications.Mixes;
 using Aurigraph.Applications.Records;
@@ -12,6 +15,8 @@ public sealed class SampledLoad
 {
     private const int TransactionsMax = 20_000;
     private const long BytesMax = 256_000_000;
+
+    private const int DigestedTransactions = 200;
 
     /// <summary>The log index of the transactions rises as if batches had this size.</summary>
     private const int TransactionsPerEntry = 10;
@@ -35,6 +40,30 @@ public sealed class SampledLoad
     public bool IsComplete => Count >= TransactionsMax || _bytes >= BytesMax;
 
     private string Method => $"{_application.GetType().Name}.{nameof(IApplication.Generate)}";
+
+    /// <summary>A digest of the first transactions for a small ledger. It also shows settings that a program keeps outside the
+    /// application's object.</summary>
+    public static string DigestOf(IApplication application)
+    {
+        using var digest = IncrementalHash.CreateHash(HashAlgorithmName.SHA256);
+        try
+        {
+            for (SampledLoad load = new(application, new Accounts(1_000, Zipf: 0)); load.Count < DigestedTransactions;)
+            {
+                Transaction made = load.Next();
+                int[] numbers = [made.Kind, made.Signer, made.Data.Length, .. made.Writes, -1, .. made.Reads];
+                digest.AppendData(MemoryMarshal.AsBytes(numbers.AsSpan()));
+                digest.AppendData(Encoding.UTF8.GetBytes($"{string.Join('\0', made.WriteKeys)}\n{string.Join('\0', made.ReadKeys)}"));
+                digest.AppendData(made.Data);
+            }
+        }
+        catch (FaultyApplicationException problem)
+        {
+            // The generator may need another ledger. If it also fails for that of a scenario, reading the scenario reports it.
+            digest.AppendData(Encoding.UTF8.GetBytes(problem.Message));
+        }
+        return Convert.ToHexString(digest.GetCurrentHash());
+    }
 
     /// <summary>Generates a transaction, which is valid until the next call.</summary>
     /// <exception cref="FaultyApplicationException">The generator threw, chose a kind that does not exist, or named too many

@@ -30,6 +30,18 @@ public sealed class CachingRunnerTests : IDisposable
         Assert.Equal(("one", 1), await RunAsync("one"));
     }
 
+    [Fact]
+    public async Task Jobs_go_on_if_their_results_cannot_be_saved_and_that_is_said_once()
+    {
+        List<Exception> said = [];
+        var runner = new CachingRunner(new LocalRunner(1), _folder["jobs"]) { OnUnwritable = said.Add };
+        Directory.Delete(_folder["jobs"]);
+
+        Assert.Equal("one", await runner.RunAsync(new EchoJob("one"), CancellationToken.None));
+        Assert.Equal("two", await runner.RunAsync(new EchoJob("two"), CancellationToken.None));
+        Assert.Single(said);
+    }
+
     private async Task<(string Result, int Reused)> RunAsync(string text)
     {
         var runner = new CachingRunner(new LocalRunner(1), _folder.Path);

@@ -9,12 +9,13 @@ namespace Aurigraph.Runs.Jobs;
 public sealed class CachingRunner : IJobRunner
 {
     /// <summary>The name of the cache among the results.</summary>
-    public const string FolderName = ".jobs";
+    public const string FolderName = SavedJobs.FolderName;
 
     private readonly Lock _writing = new();
     private readonly IJobRunner _inner;
     private readonly string _folder;
     private int _reused;
+    private bool _hasStoppedSaving;
 
     /// <summary>Creates the folder, and checks that it can be written.</summary>
     /// <param name="inner">Runs the jobs that have no result yet.</param>
@@ -29,6 +30,9 @@ public sealed class CachingRunner : IJobRunner
 
     /// <inheritdoc/>
     public int Slots => _inner.Slots;
+
+    /// <summary>Is told once, with the cause, if a result cannot be saved. Jobs go on, but no further results are saved.</summary>
+    public Action<Exception>? OnUnwritable { get; init; }
 
     /// <summary>How many results came from the folder so far.</summary>
     public int Reused => Volatile.Read(ref _reused);
@@ -46,10 +50,26 @@ public sealed class CachingRunner : IJobRunner
         }
         TResult result = await _inner.RunAsync(job, cancellation).ConfigureAwait(false);
         string json = JobJson.Write(result);
+        Save(path, $"{JobIdentity.Hash(identity + json)}\n{json}\n");
+        return result;
+    }
+
+    private void Save(string path, string content)
+    {
         // Equal jobs of one process would share a temporary file.
         lock (_writing)
-            AtomicFile.Replace(path, $"{JobIdentity.Hash(identity + json)}\n{json}\n");
-        return result;
+        {
+            try
+            {
+                if (!_hasStoppedSaving)
+                    AtomicFile.Replace(path, content);
+            }
+            catch (Exception problem) when (problem is IOException or UnauthorizedAccessException)
+            {
+                _hasStoppedSaving = true;
+                OnUnwritable?.Invoke(problem);
+            }
+        }
     }
 
     /// <summary>Null if there is no result, or if its checksum is wrong, as it may be after a power failure.</summary>

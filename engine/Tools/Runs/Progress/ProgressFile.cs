@@ -14,6 +14,7 @@ namespace Aurigraph.Runs.Progress;
 public sealed class ProgressFile : IDisposable
 {
     private const string FileName = "progress.jsonl";
+    private const string StudyPrefix = ".capacity-";
 
     // The share mode tells readers whether this process still runs.
     private readonly FileStream _file;
@@ -31,19 +32,22 @@ public sealed class ProgressFile : IDisposable
 
     private ProgressFile(string folder, string name, double loadSeconds, bool isStudy)
     {
-        _file = new FileStream(Path.Combine(folder, FileName), FileMode.Create, FileAccess.Write, FileShare.Read);
+        // A buffer would keep what a full disk has refused, and fail again when the file is closed.
+        _file = new FileStream(Path.Combine(folder, FileName), FileMode.Create, FileAccess.Write, FileShare.Read, bufferSize: 0);
         _seconds = new IntervalStream(Write);
         _isStudy = isStudy;
         Write(new JsonObject { ["scenario"] = name, ["loadSeconds"] = loadSeconds, ["isStudy"] = isStudy });
     }
 
-    /// <summary>Creates the file of a capacity study, in a folder of its own.</summary>
+    /// <summary>Creates the file of a capacity study, in a folder of its own. Removes the folders that killed studies have left.</summary>
     /// <param name="report">The folder that its report will have.</param>
     /// <param name="scenarios">Names of its scenarios.</param>
     public static ProgressFile OfStudy(string report, IEnumerable<string> scenarios)
     {
         string results = Path.GetDirectoryName(Path.TrimEndingDirectorySeparator(Path.GetFullPath(report)))!;
-        DirectoryInfo folder = Directory.CreateDirectory(Path.Combine(results, $".capacity-{Guid.NewGuid():N}"));
+        DirectoryInfo folder = Directory.CreateDirectory(Path.Combine(results, $"{StudyPrefix}{Guid.NewGuid():N}"));
+        foreach (DirectoryInfo other in folder.Parent!.GetDirectories($"{StudyPrefix}*").Where(other => other.LinkTarget is null))
+            RemoveIfAbandoned(other);
         return new ProgressFile(folder.FullName, string.Join(", ", scenarios), 0, isStudy: true);
     }
 
@@ -87,6 +91,23 @@ public sealed class ProgressFile : IDisposable
         catch (IOException)
         {
             return null; // The run has just ended, and its folder is gone.
+        }
+    }
+
+    private static void RemoveIfAbandoned(DirectoryInfo folder)
+    {
+        string path = Path.Combine(folder.FullName, FileName);
+        try
+        {
+            // A study that is just starting holds its file before it writes the first line.
+            if (InputFile.LengthOf(path) == 0 || IsWritten(path))
+                return;
+            File.Delete(path);
+            folder.Delete();
+        }
+        catch (Exception problem) when (problem is IOException or UnauthorizedAccessException)
+        {
+            // Another study was faster, or the folder belongs to another user. This study does not need it gone.
         }
     }
 
