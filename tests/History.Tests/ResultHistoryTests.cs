@@ -2,6 +2,7 @@ using System.Data.Common;
 using Aurigraph.History.Stores;
 using Aurigraph.History.Tests.Stores;
 using Aurigraph.Runs.Tests;
+using Microsoft.Data.Sqlite;
 
 namespace Aurigraph.History.Tests;
 
@@ -135,6 +136,37 @@ public sealed class ResultHistoryTests(PostgresServer server) : IClassFixture<Po
         Refused("damaged row", () => history.List(1));
         Refused("damaged row", () => history.DocumentOf(1));
     }
+
+    [Theory]
+    [InlineData(1)]
+    [InlineData(8)]
+    [InlineData(15)]
+    [InlineData(1_000)]
+    public void A_document_that_ends_early_is_damaged(int missing)
+    {
+        HistoryLocation location = WithOneResult(Sqlite);
+        Execute(location, $"UPDATE aurigraph_documents SET document = substr(document, 1, max(0, length(document) - {missing}))");
+        using var history = ResultHistory.Open(location, creates: false);
+
+        Refused("damaged row", () => history.DocumentOf(1));
+    }
+
+    [Theory]
+    [InlineData("recorded_at_ms = recorded_at_ms | (1 << 50)")]
+    [InlineData("exit_code = 1 << 40")]
+    [InlineData("seed = '-1'")]
+    public void A_column_with_an_impossible_value_is_damaged(string change)
+    {
+        HistoryLocation location = WithOneResult(Sqlite);
+        Execute(location, $"UPDATE aurigraph_results SET {change}");
+        using var history = ResultHistory.Open(location, creates: false);
+
+        Refused("damaged row", () => history.List(1));
+    }
+
+    [Fact]
+    public void No_room_for_the_index_of_the_log_is_a_full_disk() => Assert.StartsWith("the disk is full",
+        HistoryDatabase.For(New(Sqlite)).Explain(new SqliteException("disk I/O error", 10, 4_874)), StringComparison.Ordinal);
 
     [Theory, InlineData(Sqlite)]
     public void The_file_of_another_program_is_refused_and_keeps_every_byte(string store)

@@ -134,7 +134,8 @@ public sealed partial class ResultHistory : IDisposable
 
     /// <summary>Returns summary.json or capacity.json of a result.</summary>
     /// <exception cref="HistoryException">There is no such result, or it cannot be read.</exception>
-    public string DocumentOf(long id) => Text("document", id);
+    public string DocumentOf(long id) =>
+        Guard(() => Text("document", id) is { Length: > 0 } document ? document : throw new InvalidDataException("a document is empty"));
 
     /// <summary>Returns the resolved scenario of a run; empty for studies.</summary>
     /// <exception cref="HistoryException">There is no such result, or it cannot be read.</exception>
@@ -188,34 +189,46 @@ public sealed partial class ResultHistory : IDisposable
         }
     }
 
+    /// <summary>Runs a query, and disposes it. SQLite has no checksums, so a damaged column may hold any value, or none.</summary>
+    private static List<T> Rows<T>(DbCommand query, Func<DbDataReader, T> read)
+    {
+        List<T> rows = [];
+        using DbCommand command = query;
+        using DbDataReader row = command.ExecuteReader();
+        while (row.Read())
+        {
+            try
+            {
+                rows.Add(read(row));
+            }
+            catch (Exception problem) when (problem is ArgumentOutOfRangeException or OverflowException or InvalidOperationException)
+            {
+                throw new InvalidDataException(problem.Message, problem);
+            }
+        }
+        return rows;
+    }
+
     private T Guard<T>(Func<T> use) => Guard(_location, _database, use);
 
     private IReadOnlyList<RecordedResult> Read(string sql, params (string Name, object? Value)[] values)
     {
         ILookup<long, string> tags = Tags().ToLookup(t => t.Id, t => t.Name);
-        List<RecordedResult> results = [];
-        using DbCommand command = Command(null, sql, values);
-        using DbDataReader row = command.ExecuteReader();
-        while (row.Read())
+        return Rows(Command(null, sql, values), row =>
         {
             double? Number(int column) => row.IsDBNull(column) ? null : row.GetDouble(column);
             var facts = new ResultFacts(row.GetString(2), row.GetString(3), row.GetString(4), row.GetString(5), row.GetString(6),
                 row.GetString(7), ulong.Parse(row.GetString(8), CultureInfo.InvariantCulture), row.GetInt32(9), row.GetString(10));
-            results.Add(new RecordedResult(row.GetInt64(0), DateTimeOffset.FromUnixTimeMilliseconds(row.GetInt64(1)), facts,
-                new KeyFigures(Number(11), Number(12), Number(13), row.GetBoolean(14)), [.. tags[row.GetInt64(0)]]));
-        }
-        return results;
+            return new RecordedResult(row.GetInt64(0), DateTimeOffset.FromUnixTimeMilliseconds(row.GetInt64(1)), facts,
+                new KeyFigures(Number(11), Number(12), Number(13), row.GetBoolean(14)), [.. tags[row.GetInt64(0)]]);
+        });
     }
 
-    private List<(string Name, long Id)> Tags()
-    {
-        List<(string Name, long Id)> tags = [];
-        using DbCommand command = Command(null, "SELECT name, result_id FROM aurigraph_tags");
-        using DbDataReader row = command.ExecuteReader();
-        while (row.Read())
-            tags.Add((row.GetString(0), row.GetInt64(1)));
-        return [.. tags.OrderBy(t => t.Name, StringComparer.Ordinal)];
-    }
+    private List<(string Name, long Id)> Tags() =>
+    [
+        .. Rows(Command(null, "SELECT name, result_id FROM aurigraph_tags"), row => (Name: row.GetString(0), Id: row.GetInt64(1)))
+            .OrderBy(t => t.Name, StringComparer.Ordinal),
+    ];
 
     private string Text(string column, long id) => Guard(() =>
         Command(null, $"SELECT {column} FROM aurigraph_documents WHERE result_id = @id", ("id", id)).ExecuteScalar() is byte[] bytes

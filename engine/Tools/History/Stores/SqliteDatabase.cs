@@ -16,6 +16,9 @@ internal sealed class SqliteDatabase(string file, int patienceSeconds) : History
     private const int CannotOpen = 14;
     private const int NotADatabase = 26;
 
+    /// <summary>SQLITE_IOERR_SHMSIZE. Even a reader must enlarge the index of the write-ahead log, and a full disk fails that.</summary>
+    private const int CannotEnlargeIndex = 4_874;
+
     /// <inheritdoc/>
     public override string NumberedKey => "INTEGER PRIMARY KEY AUTOINCREMENT";
 
@@ -66,7 +69,7 @@ internal sealed class SqliteDatabase(string file, int patienceSeconds) : History
     public override void Complete(DbConnection connection) => Scalar(connection, null, "PRAGMA journal_mode = WAL");
 
     /// <inheritdoc/>
-    public override string Explain(Exception problem) => (problem as SqliteException)?.SqliteErrorCode switch
+    public override string Explain(Exception problem) => CodeOf(problem) switch
     {
         Busy or Locked => StillLocked(patienceSeconds),
         NotADatabase => "it is not a SQLite file; name another file with --history",
@@ -75,6 +78,9 @@ internal sealed class SqliteDatabase(string file, int patienceSeconds) : History
         Full => "the disk is full; free some space",
         _ => $"{problem.Message.TrimEnd('.')}; name a regular file with --history",
     };
+
+    private static int? CodeOf(Exception problem) =>
+        problem is SqliteException { SqliteExtendedErrorCode: CannotEnlargeIndex } ? Full : (problem as SqliteException)?.SqliteErrorCode;
 
     /// <summary>SQLite would notice these mistakes only when it writes, which is after the run.</summary>
     private void EnsurePossible()

@@ -1,3 +1,4 @@
+using System.Buffers.Binary;
 using System.IO.Compression;
 using System.Text;
 using Aurigraph.Reports.Comparison;
@@ -7,6 +8,9 @@ namespace Aurigraph.History.Stores;
 /// <summary>Compresses documents: a summary shrinks to a tenth.</summary>
 internal static class StoredText
 {
+    /// <summary>The header and the trailer of gzip. The trailer ends with the length of the text (RFC 1952, 2.3.1).</summary>
+    private const int FrameBytes = 18;
+
     /// <summary>The text as compressed UTF-8.</summary>
     public static byte[] Compress(string text)
     {
@@ -29,6 +33,9 @@ internal static class StoredText
                 throw new InvalidDataException($"a result is longer than {ResultFile.BytesMax} bytes");
             text.Write(block, 0, count);
         }
+        // GZipStream checks nothing if its input ends early. Before .NET 11, it wrote no bytes at all for an empty text.
+        if (bytes.Length > 0 && (bytes.Length < FrameBytes || BinaryPrimitives.ReadUInt32LittleEndian(bytes.AsSpan(^4)) != text.Length))
+            throw new InvalidDataException("a stored text ends early");
         return Encoding.UTF8.GetString(text.GetBuffer(), 0, (int)text.Length);
     }
 }
