@@ -31,6 +31,11 @@ internal static class GrpcMessages
     public static byte[] BytesOf(SubmitRequest request, NodeIdentity identity) => request switch
     {
         { TransactionCase: SubmitRequest.TransactionOneofCase.Raw } => TransactionBytes.Checked(request.Raw.ToByteArray(), identity),
+        // A signature covers all numbers, so it tells a 0 that Protobuf has left out from one that the client forgot.
+        { Transfer: { HasFromAddress: false, Signature.IsEmpty: true } }
+            or { Deployment: { HasFromAddress: false, Signature.IsEmpty: true } } => throw Missing("fromAddress"),
+        { Transfer: { HasToAddress: false, Signature.IsEmpty: true } } => throw Missing("toAddress"),
+        { Transfer: { HasAmount: false, Signature.IsEmpty: true } } => throw Missing("amount"),
         { Transfer: { } t } => TransactionBytes.OfTransfer(
             t.FromAddress, t.ToAddress, t.Amount, t.HasNonce ? t.Nonce : null, t.Signature.Span, identity),
         { Deployment: { } d } => TransactionBytes.OfDeployment(
@@ -95,6 +100,9 @@ internal static class GrpcMessages
             trailers.Add(FieldTrailer, field);
         return new RpcException(new Status(CodeOf(refusal), $"{refusal.Error}. Expected: {refusal.Expected}"), trailers);
     }
+
+    private static RequestRefusedException Missing(string field) => TransactionBytes.Wrong(field, $"{field} is missing",
+        "a number; if your client leaves out a 0, generate it again from this node's transactions.proto, or send the bytes as raw");
 
     private static StatusCode CodeOf(Refusal refusal) => refusal.Status switch
     {

@@ -99,13 +99,17 @@ public sealed class GrpcEndpointTests : IAsyncLifetime, IDisposable
         [
             (new(), null),
             (Transfer(1, payer: 1_000), "fromAddress"),
-            (new() { Transfer = new() { ToAddress = ulong.MaxValue } }, "toAddress"),
-            (new() { Transfer = new() { Amount = 1UL << 63 } }, "amount"),
+            (new() { Transfer = new() { FromAddress = 0, ToAddress = ulong.MaxValue, Amount = 0 } }, "toAddress"),
+            (new() { Transfer = new() { FromAddress = 0, ToAddress = 0, Amount = 1UL << 63 } }, "amount"),
+            (new() { Transfer = new() { ToAddress = 8, Amount = 1, Nonce = 1 } }, "fromAddress"),
+            (new() { Transfer = new() { FromAddress = 7, Amount = 1, Nonce = 1 } }, "toAddress"),
+            (new() { Transfer = new() { FromAddress = 7, ToAddress = 8, Nonce = 1 } }, "amount"),
+            (new() { Deployment = new() { Code = ByteString.CopyFromUtf8("abc"), Nonce = 1 } }, "fromAddress"),
             (new() { Transfer = new() { Signature = ByteString.CopyFromUtf8("x") } }, "signature"),
             (new() { Raw = ByteString.Empty }, "raw"),
             (new() { Raw = ByteString.CopyFrom([.. new byte[8], 9, 0, 0, .. "CODE"u8, 0x81, .. new byte[24]]) }, "raw"),
-            (new() { Deployment = new() }, "code"),
-            (new() { Deployment = new() { Code = ByteString.CopyFrom(new byte[9]) } }, "code"),
+            (new() { Deployment = new() { FromAddress = 0 } }, "code"),
+            (new() { Deployment = new() { FromAddress = 0, Code = ByteString.CopyFrom(new byte[9]) } }, "code"),
         ];
         foreach ((SubmitRequest request, string? field) in cases)
         {
@@ -126,7 +130,8 @@ public sealed class GrpcEndpointTests : IAsyncLifetime, IDisposable
         await StartAsync(new EndpointSettings { Contracts = () => full });
 
         await FailsAsync(StatusCode.ResourceExhausted,
-            Calls.SubmitAsync(new SubmitRequest { Deployment = new() { Code = ByteString.CopyFromUtf8("abc") } }).ResponseAsync);
+            Calls.SubmitAsync(new SubmitRequest { Deployment = new() { FromAddress = 0, Code = ByteString.CopyFromUtf8("abc") } })
+                .ResponseAsync);
         using HttpResponseMessage reply = await _http.PostAsJsonAsync(
             "/api/v11/transactions", new { transactionType = "SMART_CONTRACT", fromAddress = 7, data = "YWJj" });
 
@@ -234,7 +239,8 @@ public sealed class GrpcEndpointTests : IAsyncLifetime, IDisposable
         await StartAsync();
 
         RpcException refused = await FailsAsync(StatusCode.Unavailable,
-            Calls.SubmitAsync(new SubmitRequest { Deployment = new() { Code = ByteString.CopyFromUtf8("abc") } }).ResponseAsync);
+            Calls.SubmitAsync(new SubmitRequest { Deployment = new() { FromAddress = 0, Code = ByteString.CopyFromUtf8("abc") } })
+                .ResponseAsync);
         using HttpResponseMessage reply = await _http.PostAsJsonAsync(
             "/api/v11/transactions", new { transactionType = "SMART_CONTRACT", fromAddress = 7, data = "YWJj" });
 

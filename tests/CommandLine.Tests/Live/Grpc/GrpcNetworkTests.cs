@@ -23,7 +23,7 @@ public sealed class GrpcNetworkTests
         using GrpcClient first = new(port), second = new(port + 1);
 
         Transaction deployed =
-            await first.Calls.SubmitAsync(new SubmitRequest { Deployment = new() { Code = ByteString.CopyFromUtf8("abc") } });
+            await first.Calls.SubmitAsync(new() { Deployment = new() { FromAddress = 0, Code = ByteString.CopyFromUtf8("abc") } });
         using AsyncDuplexStreamingCall<SubmitRequest, SubmitResult> stream = second.Calls.SubmitStream(deadline: GrpcClient.Deadline);
         Task<List<SubmitResult>> reading = stream.ResponseStream.ReadAllAsync().ToListAsync().AsTask();
         for (ulong nonce = 0; nonce < Count; nonce++)
