@@ -58,8 +58,29 @@ internal sealed record UnrepeatableUse(string Text, bool IsCertain)
         ("System.Threading.Thread" or "System.Threading.ThreadPool" or "System.Threading.Tasks.Parallel", _)
             or ("System.Threading.Tasks.Task", "Run" or "Delay") or ("System.Linq.ParallelEnumerable", "AsParallel") =>
             "but waiting and other threads are neither timed nor repeatable; do all work on the calling thread",
+        _ when HasChangedWithRuntime(member) => "whose results for some inputs differ between versions of .NET; calculate with integers, "
+            + "and put raw bytes into the data of calls",
         _ => null,
     };
+
+    /// <summary>What a pure function can meet in Microsoft's list of breaking changes in .NET 11. Nodes on different runtimes execute the
+    /// same entries during an upgrade, and a node executes old entries again after one.</summary>
+    private static bool HasChangedWithRuntime(MemberInfo member)
+    {
+        Type[] types = member is MethodBase method
+            ? [.. method.GetParameters().Select(parameter => parameter.ParameterType), (method as MethodInfo)?.ReturnType ?? typeof(void)]
+            : [];
+        bool hasFloat = types.Any(type => type == typeof(double) || type == typeof(float) || type == typeof(Half));
+        return (member.DeclaringType?.FullName, member.Name) switch
+        {
+            ("System.Convert", var name) => name.Contains("FromBase64", StringComparison.Ordinal)
+                || (hasFloat && types.Contains(typeof(decimal))),
+            ("System.Decimal", _) or ("System.Numerics.BigInteger", "op_Explicit") => hasFloat,
+            ("System.Math" or "System.MathF" or "System.Double" or "System.Single", "Round") => hasFloat && types.Contains(typeof(int)),
+            ("System.Numerics.Complex" or "System.IO.Compression.DeflateStream" or "System.IO.Compression.GZipStream", _) => true,
+            _ => false,
+        };
+    }
 
     /// <summary>The name in the source. The compiler names lambdas and iterators like <c>&lt;Execute&gt;b__0</c>.</summary>
     private static string NameOf(MemberInfo member)
@@ -69,7 +90,7 @@ internal sealed record UnrepeatableUse(string Text, bool IsCertain)
             name = name.StartsWith('<') || type.Name.StartsWith("<>", StringComparison.Ordinal) ? name : type.Name;
         name = name.TrimStart('<').Split('>')[0].Split('.')[^1];
         string? owner = type?.Name.Split('`')[0];
-        return name is "ctor" or "cctor" ? $"{owner}'s constructor"
+        return name is "ctor" or "cctor" ? $"{owner}'s constructor" : name is "op_Explicit" ? $"a conversion of {owner}"
             : $"{owner}.{(name.StartsWith("get_", StringComparison.Ordinal) ? name["get_".Length..] : name)}";
     }
 }

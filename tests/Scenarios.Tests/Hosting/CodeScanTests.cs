@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using System.Numerics;
 using Aurigraph.Applications;
 using Aurigraph.Scenarios.Hosting;
 
@@ -33,6 +34,16 @@ public sealed class CodeScanTests
         var hosted = HostedApplication.Of(new Harmless());
 
         Assert.Empty(hosted.Problems.Concat(hosted.Doubts));
+    }
+
+    [Fact]
+    public void Methods_whose_results_have_changed_with_the_runtime_are_doubts()
+    {
+        var hosted = HostedApplication.Of(new Converting());
+
+        Assert.Empty(hosted.Problems);
+        Assert.Equal(["a conversion of BigInteger", "a conversion of Decimal", "Convert.FromBase64String", "Math.Round"],
+            Places(hosted.Doubts).Select(place => place["Converting.Execute uses ".Length..]).Order(StringComparer.OrdinalIgnoreCase));
     }
 
     private static IEnumerable<string> Places(IEnumerable<string> texts) =>
@@ -70,10 +81,17 @@ public sealed class CodeScanTests
         public override bool Execute(Transaction transaction, AccountValues values) => clock.Read() > _start;
     }
 
+    private sealed class Converting : Counters
+    {
+        public override bool Execute(Transaction transaction, AccountValues values) =>
+            Convert.FromBase64String("QR==").Length > (decimal)Math.Round((double)new BigInteger(transaction.Signer), 2);
+    }
+
     private sealed class Harmless : Counters
     {
         public static DateTime Now => DateTime.UtcNow;
 
-        public override bool Execute(Transaction transaction, AccountValues values) => new Random(transaction.Signer).Next() > 0;
+        public override bool Execute(Transaction transaction, AccountValues values) =>
+            new Random(transaction.Signer).Next() > (long)Math.Round(transaction.Signer / 3m, 2) + Math.Round(transaction.Signer / 3.0);
     }
 }
