@@ -23,6 +23,9 @@ internal sealed class ClientSessions(Action<TransactionGroup>? submit, int trans
     /// <summary>Decides about offers; null to grant them all.</summary>
     public AdmissionGate? Gate { get; init; }
 
+    /// <inheritdoc cref="Endpoints.EndpointSettings.TrustsDueTimes"/>
+    public bool TrustsDueTimes { get; init; }
+
     /// <summary>The calls that the node takes.</summary>
     public CallRules Calls { get; init; } = CallRules.None;
 
@@ -80,6 +83,9 @@ internal sealed class ClientSessions(Action<TransactionGroup>? submit, int trans
     private TransactionGroup ReadSubmission(ClientConnection connection, ReadOnlyMemory<byte> payload)
     {
         (long number, long[] scheduled, ReadOnlyMemory<byte> content) = ClientFrames.ReadSubmit(payload, transactionSize);
+        // The monotonic clock of a driver on another machine says nothing here.
+        if (!TrustsDueTimes)
+            Array.Fill(scheduled, MonotonicClock.Instance.Now.Nanoseconds);
         TransactionShape[] shapes = CheckForCalls(content.Span) ? TransactionShape.AllOf(content, transactionSize) : [];
         var promises = (Promises)connection.State!;
         promises.Transactions = Math.Max(0, promises.Transactions - scheduled.Length);

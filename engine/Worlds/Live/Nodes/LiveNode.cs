@@ -249,6 +249,7 @@ internal sealed partial class LiveNode : IAsyncDisposable
                 : new ClientSessions(entrance is null ? null : entrance.Submit, (int)settings.Origin.TransactionBytes, _log)
                 {
                     Gate = gate,
+                    TrustsDueTimes = _options.JournalFolder is not null,
                     Calls = LedgerSetup.CallsOf(experiment, settings.Origin),
                     Queries = new QuerySessions(queries, experiment.Workload.Accounts.Count),
                     Operate = operations is null ? null : (from, payload) => entry.Operate(operations.Read(from, payload.Span)),
