@@ -1,4 +1,5 @@
 using System.Reflection;
+using System.Runtime.InteropServices;
 
 namespace Aurigraph.Units;
 
@@ -19,6 +20,9 @@ public static class ProgramRelease
 
     /// <summary>Version and commit, for example <c>0.2.0 (1f0c9a77)</c>.</summary>
     public static string Text { get; } = TextOf(Version, Commit);
+
+    /// <summary>The runtime of this process, for example <c>.NET 11.0.1</c>.</summary>
+    public static string Runtime { get; } = RuntimeInformation.FrameworkDescription;
 
     /// <summary>Like <see cref="Text"/>, for any release.</summary>
     public static string TextOf(string version, string? commit) => commit is null ? version : $"{version} ({commit})";

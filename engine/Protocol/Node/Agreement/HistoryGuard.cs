@@ -244,6 +244,13 @@ public sealed class HistoryGuard : ILedgerWitness, INodeProbe, INetworkReceiver
     /// <inheritdoc/>
     public void Drained(NodeId peer, TrafficClass trafficClass) => _node.Drained(peer, trafficClass);
 
+    /// <inheritdoc cref="DivergenceWords.RunsOn"/>
+    internal void RunsOn(NodeId peer, string runtime)
+    {
+        lock (_gate)
+            _words.RunsOn(peer, runtime);
+    }
+
     /// <summary>The exception stops the ledger before it can write a checkpoint, so the folder still works with the right
     /// program.</summary>
     private void StopAt(LogIndex entry)
@@ -325,7 +332,7 @@ public sealed class HistoryGuard : ILedgerWitness, INodeProbe, INetworkReceiver
                 _differing.Remove(node);
             else if (_differing.Add(node))
                 _log.Warn($"{difference}, so the two ignore each other. "
-                    + (_rules.HasOtherResults(node) ? $"Both have executed the same transactions. {_words.Cause}. " : "")
+                    + (_rules.HasOtherResults(node) ? $"Both have executed the same transactions. {_words.CauseWith(node)}. " : "")
                     + "The one that differs from most validators needs another data folder");
         }
     }

@@ -110,6 +110,9 @@ public sealed class NetworkAgreement : IChore
         _pace.Forget(peer);
     });
 
+    /// <inheritdoc cref="DivergenceWords.RunsOn"/>
+    public void RunsOn(NodeId peer, string runtime) => _history.RunsOn(peer, runtime);
+
     /// <inheritdoc cref="AgreementRules.LaneDown"/>
     public void LaneDown(NodeId peer)
     {

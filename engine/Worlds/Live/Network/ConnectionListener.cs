@@ -176,6 +176,7 @@ internal sealed class ConnectionListener(SocketNetwork network, SocketNetworkOpt
         {
             Application = options.Application,
             Oldest = (ushort)versions.Oldest,
+            Runtime = ProgramRelease.Runtime,
         };
 
     /// <summary>Clients read neither log nor state, so what the network has promised does not bind them.</summary>

@@ -61,6 +61,9 @@ internal readonly record struct GreetingAnswer(
 
     /// <inheritdoc cref="Greeting.Application"/>
     public string Application { get; init; } = "";
+
+    /// <summary>The runtime of the listening side, only for messages; empty if it does not tell.</summary>
+    public string Runtime { get; init; } = "";
 }
 
 /// <summary>Kind of the dialling side.</summary>

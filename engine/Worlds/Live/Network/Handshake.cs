@@ -19,8 +19,9 @@ namespace Aurigraph.Live.Network;
 /// <para>The first version is the newest that a side speaks. A connection uses the newest that both speak. This layout must never change,
 /// so that any two releases can name each other in a refusal.</para>
 /// <para>Greeting and answer may end with the release and its length (1), and the answer then with flags (1). With the user's own
-/// application, its name and version follow, with their length (1). Readers ignore what follows the fields that they know, and the proofs
-/// cover all bytes, so a field at the end needs no new version.</para></summary>
+/// application, its name and version follow, with their length (1). An answer may then name its runtime, with the length (1).
+/// Readers ignore what follows the fields that they know, and the proofs cover all bytes,
+/// so a field at the end needs no new version.</para></summary>
 internal static class Handshake
 {
     /// <summary>The first version with this layout. Of an earlier one, only the number can be read.</summary>
@@ -77,8 +78,10 @@ internal static class Handshake
         at.UInt16(answer.Oldest);
         at.Text8(answer.Release);
         at.Byte(answer.KnowsQueries ? KnowsQueriesFlag : default);
-        if (answer.Application.Length > 0)
+        if (answer.Application.Length + answer.Runtime.Length > 0)
             at.Text8(answer.Application);
+        if (answer.Runtime.Length > 0)
+            at.Text8(answer.Runtime);
         return Finish(bytes, at.Position);
     }
 
@@ -133,6 +136,7 @@ internal static class Handshake
             Release = at.OptionalText(),
             KnowsQueries = (at.Flags() & KnowsQueriesFlag) != 0,
             Application = at.OptionalText(),
+            Runtime = at.OptionalText(),
         };
     }
 

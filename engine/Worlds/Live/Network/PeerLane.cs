@@ -170,6 +170,7 @@ internal sealed class PeerLane
         _lastReport = null;
         _backOff.Reset();
         NetworkAgreement? agreement = _class == TrafficClass.Control ? _options.Agreement : null;
+        agreement?.RunsOn(_peer, answer.Runtime);
         agreement?.LaneUp(_peer, version);
         string olderVersion = version < Handshake.Version ? $" with protocol version {version}" : "";
         string differences = olderVersion + Handshake.ReleaseNote(answer.Release);
