@@ -51,7 +51,8 @@ internal static class RolloutCommand
             var credentials = RolloutCredentials.Of(scenario.Experiment, folder, secure, TimeProvider.System.GetUtcNow());
             IReadOnlyList<RolloutFile> files = RolloutFiles.Of(
                 scenario.Experiment, scenario.Reading.ResolvedYaml, secret, ServicePasswords.Of(scenario.Experiment, folder), credentials);
-            IReadOnlyList<string> changes = ReplacedRollout.Review(folder, files);
+            IReadOnlyList<string> changes =
+                [.. scenario.Reading.Warnings.Where(w => w.IsAboutTimers).Select(w => w.Text), .. ReplacedRollout.Review(folder, files)];
             RolloutFolder.Write(folder, files);
             ExperimentDefinition rolledOut = credentials.AppliedTo(scenario.Experiment);
             if (json)
