@@ -53,7 +53,10 @@ internal static class RolloutCommand
                 scenario.Experiment, scenario.Reading.ResolvedYaml, secret, ServicePasswords.Of(scenario.Experiment, folder), credentials);
             ExperimentDefinition rolledOut = credentials.AppliedTo(scenario.Experiment);
             IReadOnlyList<string> changes =
-                [.. EarlierRollout.Of(scenario.Experiment, folder).WarningsFor(rolledOut), .. ReplacedRollout.Review(folder, files)];
+            [
+                .. scenario.Reading.Warnings.Where(w => w.IsAboutTimers || w.Code == "storage.pays-twice").Select(w => w.Text),
+                .. earlier.WarningsFor(rolledOut), .. ReplacedRollout.Review(folder, files),
+            ];
             RolloutFolder.Write(folder, files);
             if (json)
                 Console.Out.Write(JsonText.Of(Document(rolledOut, folder, files, changes)));

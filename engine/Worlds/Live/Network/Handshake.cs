@@ -18,8 +18,9 @@ namespace Aurigraph.Live.Network;
 /// <para>The first version is the newest that a side speaks. A connection uses the newest that both speak. This layout must never change,
 /// so that any two releases can name each other in a refusal.</para>
 /// <para>Greeting and answer may end with the release and its length (1), and the answer then with flags (1). With the user's own
-/// application, its name and version follow, with their length (1). Readers ignore what follows the fields that they know, and the proofs
-/// cover all bytes, so a field at the end needs no new version.</para></summary>
+/// application, its name and version follow, with their length (1). An answer may then name its runtime, with the length (1).
+/// Readers ignore what follows the fields that they know, and the proofs cover all bytes,
+/// so a field at the end needs no new version.</para></summary>
 internal static class Handshake
 {
     public const int MaxClusterBytes = 64;
@@ -76,8 +77,10 @@ internal static class Handshake
         at.UInt16(answer.Oldest);
         at.Text8(answer.Release);
         at.Byte(AnswerFlags);
-        if (answer.Application.Length > 0)
+        if (answer.Application.Length + answer.Runtime.Length > 0)
             at.Text8(answer.Application);
+        if (answer.Runtime.Length > 0)
+            at.Text8(answer.Runtime);
         return Finish(bytes, at.Position);
     }
 
@@ -125,6 +128,7 @@ internal static class Handshake
             Oldest = at.UInt16(),
             Release = at.OptionalText(),
             Application = at.TextAfterFlags(),
+            Runtime = at.OptionalText(),
         };
     }
 
