@@ -79,13 +79,17 @@ internal static class NodeCommand
         log.AddTo(command);
         command.SetAction(parsed =>
         {
+            string? run = parsed.GetValue(runFolder);
+            // The ledger of a live run is always new, and ends with the run.
+            bool joins = run is null && !parsed.GetValue(verify);
             if (NetworkScenario.Load(parsed.GetValue(config)!, [.. parsed.GetValue(set) ?? [], .. slowdown.Overrides(parsed)],
-                stated => FindLedger(stated, parsed.GetValue(id)!, parsed.GetValue(data)!, asksPeers: !parsed.GetValue(verify)))
-                is not { Scenario: var scenario })
+                stated => FindLedger(stated, parsed.GetValue(id)!, parsed.GetValue(data)!, asksPeers: joins))
+                is not { Scenario: var scenario, Exists: var exists })
                 return ExitCode.Usage;
             if (Problem(scenario, parsed.GetValue(id)!, parsed.GetValue(otlp), parsed.GetValue(verify)) is { } problem)
                 return Terminal.Refuse($"aurigraph-sim: {problem}");
-            string? run = parsed.GetValue(runFolder);
+            if (joins && !exists && OpenNetwork(scenario.Experiment) is { } open)
+                return Terminal.Refuse($"aurigraph-sim: {scenario.File}: {open}");
             NodeId[] named = [.. parsed.GetValue(id)!.Select(i => NodeOf(scenario, i)!.Value).Distinct()];
             if (parsed.GetValue(verify))
             {
@@ -120,6 +124,11 @@ internal static class NodeCommand
         return LedgerSearch.InFolders(own.Select(node => NodeProcess.FolderOf(data, node, own.Length)))
             ?? (asksPeers ? LedgerSearch.AmongAsync(experiment.Live, validators).GetAwaiter().GetResult() : null);
     }
+
+    /// <summary>A node without the secret of its cluster refuses to start by itself, also in a network that exists.</summary>
+    private static string? OpenNetwork(ExperimentDefinition experiment) =>
+        experiment.Live.ExposureOf("nodes") is null && NetworkExposure.Of(experiment)?.Refusal is { } refusal
+            ? $"{refusal} If the network exists, start this node while one of its validators runs." : null;
 
     private static string? Problem(LoadedScenario scenario, string[] ids, string? otlp, bool onlyReads)
     {

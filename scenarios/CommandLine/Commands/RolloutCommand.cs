@@ -12,6 +12,7 @@ using Aurigraph.Rollout.Gateway;
 using Aurigraph.Rollout.Hosts;
 using Aurigraph.Rollout.Replacing;
 using Aurigraph.Rollout.Services;
+using Aurigraph.Scenarios;
 using Aurigraph.Units;
 
 namespace Aurigraph.CommandLine.Commands;
@@ -42,11 +43,17 @@ internal static class RolloutCommand
 
     private static int Write(string file, string output, IReadOnlyList<string> overrides, bool secure, bool json)
     {
-        if (ScenarioLoading.LoadAtFullSpeed(file, overrides) is not { } scenario)
+        if (ScenarioLoading.LoadAtFullSpeed(file, overrides) is not { } stated)
             return ExitCode.Usage;
-        string folder = Path.Combine(output, $"{scenario.Experiment.Name}-rollout");
+        string folder = Path.Combine(output, $"{stated.Experiment.Name}-rollout");
         try
         {
+            var earlier = EarlierRollout.Of(stated.Experiment, folder);
+            var keys = new StatedKeys(stated.Reading.OwnYaml);
+            IEnumerable<string> ofLedger =
+                earlier.LedgerKeys(stated.Experiment).Where(key => keys.Value(key.Path) is null).Select(key => $"{key.Path}={key.Value}");
+            if (ScenarioLoading.Load(file, [.. overrides, .. ofLedger]) is not { } scenario)
+                return ExitCode.Usage;
             string secret = SecretOf(Path.Combine(folder, SecretFiles.Path));
             var credentials = RolloutCredentials.Of(scenario.Experiment, folder, secure, TimeProvider.System.GetUtcNow());
             IReadOnlyList<RolloutFile> files = RolloutFiles.Of(

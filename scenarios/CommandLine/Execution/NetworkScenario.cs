@@ -28,7 +28,8 @@ internal sealed record NetworkScenario(LoadedScenario Scenario, bool Exists)
         NonceRule? found;
         try
         {
-            found = reading.IsValid && !isNamed ? search(reading.Experiment) : null;
+            bool matters = reading.IsValid && (!isNamed || NetworkExposure.Of(reading.Experiment)?.Refusal is not null);
+            found = matters ? search(reading.Experiment!) : null;
         }
         catch (Exception problem) when (problem is ConnectionException or CertificateException or ClusterSecretException
             or StorageException or IOException or UnauthorizedAccessException)

@@ -43,8 +43,18 @@ public sealed class EarlierRollout
         }
     }
 
-    /// <summary>The value at a path of keys in the scenario of the folder; null if it has none.</summary>
-    public string? Value(params string[] keys) => WrittenYaml.TextAt(_scenario, keys);
+    /// <summary>The values for keys that a ledger cannot change, if the scenario leaves them out. An existing ledger keeps what it began
+    /// with, and a new one gets no made-up records.</summary>
+    public IEnumerable<(string Path, string Value)> LedgerKeys(ExperimentDefinition experiment)
+    {
+        ArgumentNullException.ThrowIfNull(experiment);
+        // A rollout with ordered nonces always names them.
+        if (Exists)
+            yield return ("storage.nonces", Value("storage", "nonces") ?? "any");
+        if (experiment.OwnApplication() is not null && experiment.RecordLimits().HasRecords
+            && (Exists ? Value("workload", "records", "existing") : "0") is { } records)
+            yield return ("workload.records.existing", records);
+    }
 
     /// <summary>A warning if a rollout cuts off the running nodes or the clients of this network; none otherwise.</summary>
     /// <param name="rolledOut">The experiment as it is rolled out.</param>
@@ -63,4 +73,7 @@ public sealed class EarlierRollout
     internal ClientAccess? AccessFor(ExperimentDefinition experiment) => experiment.Live.Access
         ?? (Enum.TryParse(Value("live", "access"), ignoreCase: true, out ClientAccess kept) ? kept
             : !IsBeyondLoopback && AddressPlan.IsBeyondLoopback(experiment.Deployment) ? ClientAccess.Closed : null);
+
+    /// <summary>The value at a path of keys in the scenario of the folder; null if it has none.</summary>
+    private string? Value(params string[] keys) => WrittenYaml.TextAt(_scenario, keys);
 }

@@ -57,6 +57,8 @@ public sealed record NodeProcess
         }
         if (Scenario.Experiment.Storage.Nonces == NonceRule.Any)
             Logs.For(Nodes).Warn("The ledger has `storage.nonces: any`, so a transfer that is sent again can be paid again.");
+        if (NetworkExposure.Of(Scenario.Experiment) is { } exposure)
+            Logs.For(Nodes).Warn(exposure.Warning);
         var broken = new TaskCompletionSource<Exception>(TaskCreationOptions.RunContinuationsAsynchronously);
         await using var host = new NodeHost(Options() with { Broken = (_, cause) => broken.TrySetResult(cause) });
         foreach (NodeId node in Nodes)
