@@ -27,8 +27,7 @@ public sealed class PlannedRangeTests
     public void The_million_and_every_option_of_a_search_around_it_are_in_the_drawn_range()
     {
         string file = Path.Combine(RepositoryFolder.Root, "scenarios/catalog/million.yaml");
-        // With ordered nonces, a search would not move the accounts.
-        Design million = DesignOf(ScenarioReader.Read(file, ["storage.nonces=any"]));
+        Design million = DesignOf(ScenarioReader.Read(file));
         var target = new PlanTarget(1e6, million.Experiment.Thresholds);
         var space = new DesignSpace(million, target, PlanRules.Default);
         IEnumerable<DesignLayout> layouts = new RegularLayouts(space).All(usesReleases: true).Concat(new SettingsSpace(space).Layouts());

@@ -64,10 +64,8 @@ public sealed class WholeCheckpointCeilingTests
     [Theory]
     [InlineData("storage.state=disk", "set `state: memory`")]
     [InlineData("storage.engine=memory", "use another engine")]
-    [InlineData("storage.checkpointInterval=auto", "ordered nonces are stored in whole checkpoints")]
     [InlineData("storage.checkpointInterval=0s", "checkpointInterval")]
     [InlineData("workload.accounts.count=1000M", "at most 700M accounts")]
-    [InlineData("workload.accounts.count=3", "payers of its own")]
     public void Keys_that_do_not_fit_each_other_are_refused_with_a_remedy(string change, string message) =>
         Assert.Contains(message, string.Join('\n', ScenarioReader.ReadText(Lean, "lean.yaml", [change]).Errors), StringComparison.Ordinal);
 

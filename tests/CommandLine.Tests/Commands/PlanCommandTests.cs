@@ -42,10 +42,11 @@ public sealed class PlanCommandTests : IDisposable
     [InlineData("--set", "workload.client.protocol=http")]
     public async Task Without_ordered_nonces_a_plan_warns_of_paying_twice_and_keeps_the_key(string option, string value)
     {
-        CommandOutcome outcome = (await _folder.RunAsync("plan", "guessed.yaml", option, value, "--no-verify", "--details")).Exits(0);
+        CommandOutcome outcome = (await _folder.RunAsync(
+            "plan", "guessed.yaml", "--set", "storage.nonces=any", option, value, "--no-verify", "--details")).Exits(0);
 
         Assert.Contains("can pay twice", outcome.Output, StringComparison.Ordinal);
-        Assert.DoesNotContain("--set storage.nonces", outcome.Output, StringComparison.Ordinal);
+        Assert.DoesNotContain("--set storage.nonces=ordered", outcome.Output, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -112,7 +113,7 @@ public sealed class PlanCommandTests : IDisposable
         Assert.Matches(@"^For 300 TPS that survive the loss of an organisation, order 3 \S+ and 2 gateways: .* USD a month",
             outcome.Output);
         Assert.DoesNotContain("pay twice", outcome.Output, StringComparison.Ordinal);
-        Assert.Contains("nonces: ordered", File.ReadAllText(_folder["designs/recommended.yaml"]), StringComparison.Ordinal);
+        Assert.DoesNotContain("nonces: any", File.ReadAllText(_folder["designs/recommended.yaml"]), StringComparison.Ordinal);
         Assert.Contains("org-3", File.ReadAllText(_folder["designs/bill.csv"]), StringComparison.Ordinal);
         foreach (string lost in (string[])["org-1", "gateway-2"])
         {

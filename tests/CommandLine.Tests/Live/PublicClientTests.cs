@@ -88,7 +88,8 @@ public sealed class PublicClientTests
 
     [Theory]
     [InlineData("{state: memory, checkpointInterval: 5s, nonces: ordered}", "nonce-used applied", "nonce-used other", 999_910, "2")]
-    [InlineData("{state: disk, cache: 16MB, writeBuffer: 8MB}", "repeated applied", "applied", 999_905, null)]
+    [InlineData("{state: disk, cache: 16MB, writeBuffer: 8MB}", "nonce-used applied", "nonce-used other", 999_910, "2")]
+    [InlineData("{nonces: any, cache: 16MB, writeBuffer: 8MB}", "repeated applied", "applied", 999_905, null)]
     public async Task A_client_learns_what_was_paid_and_what_is_left(string storage, string retry, string other, long left, string? nonce)
     {
         await using RunningNodes nodes = await SmallNetwork.StartAsync($"storage={storage}");

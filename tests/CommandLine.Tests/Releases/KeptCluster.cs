@@ -23,12 +23,12 @@ internal sealed record KeptCluster(
         JsonSerializer.Deserialize<KeptCluster>(File.ReadAllText(PathOf(name + ".json")), JsonSerializerOptions.Web)!;
 
     /// <summary>Unpacks the folders of a cluster. No node is started. As in an upgrade, the scenario no longer holds the
-    /// protocol version.</summary>
+    /// protocol version. It gets the nonces that the command `node` would find in the folders.</summary>
     public static RunningNodes Unpack(string name, params string[] overrides)
     {
         KeptCluster kept = Read(name);
         IEnumerable<string> unheld = kept.Overrides.Where(key => !key.StartsWith("live.protocolVersion=", StringComparison.Ordinal));
-        var nodes = RunningNodes.Of(PathOf("cluster.yaml"), kept.Nodes.Count, [.. unheld, .. overrides]);
+        var nodes = RunningNodes.Of(PathOf("cluster.yaml"), kept.Nodes.Count, ["storage.nonces=any", .. unheld, .. overrides]);
         ZipFile.ExtractToDirectory(PathOf(name + ".zip"), nodes.Data);
         foreach ((string file, long length) in kept.Lengths)
         {

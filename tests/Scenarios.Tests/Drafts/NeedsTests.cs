@@ -39,14 +39,13 @@ public sealed class NeedsTests
     public void A_disk_may_have_hundreds_of_terabytes() => Assert.Empty(Read(Four, "deployment.containers[0].disk.size=814TB").Errors);
 
     [Theory]
-    [InlineData(null, null, true)]
-    [InlineData(null, 256, true)]
-    [InlineData(40_000_000L, null, true)]
-    [InlineData(700_000_000L, null, true)]
-    [InlineData(701_000_000L, null, false)]
-    [InlineData(100_000_000L, 2_000, false)]
-    [InlineData(2L, null, false)]
-    public void A_new_network_has_ordered_nonces_if_it_can_run_with_them_and_else_a_warning(long? accounts, int? megabytes, bool isOrdered)
+    [InlineData(null, null)]
+    [InlineData(null, 256)]
+    [InlineData(40_000_000L, null)]
+    [InlineData(701_000_000L, null)]
+    [InlineData(100_000_000L, 2_000)]
+    [InlineData(2L, null)]
+    public void A_new_network_has_ordered_nonces_whatever_its_size(long? accounts, int? megabytes)
     {
         Needs needs = new(new DraftChoices("new") { Memory = megabytes is { } size ? new ByteCount(size * 1_000_000L) : null })
         {
@@ -55,8 +54,7 @@ public sealed class NeedsTests
 
         ScenarioReading reading = Read(needs);
 
-        Assert.Equal(isOrdered, reading.Experiment!.Storage.Nonces == NonceRule.Ordered);
-        Assert.Equal(!isOrdered, needs.Draft().Text().Contains("can pay twice", StringComparison.Ordinal));
+        Assert.Equal(NonceRule.Ordered, reading.Experiment!.Storage.Nonces);
         Assert.DoesNotContain(reading.Warnings, warning => warning.Code.StartsWith("memory.", StringComparison.Ordinal));
     }
 

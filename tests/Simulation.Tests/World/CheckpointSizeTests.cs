@@ -12,8 +12,8 @@ public sealed class CheckpointSizeTests
         const string Whole = "state: memory, checkpointInterval: 1s";
         double withoutRecent = BytesPerSecond($"{Whole}, nonces: ordered");
 
-        Given.Within(0.1, Recent, BytesPerSecond(Whole) - withoutRecent);
-        Given.Within(0.1, Recent / 0.75, BytesPerSecond("state: memory") - withoutRecent);
+        Given.Within(0.1, Recent, BytesPerSecond($"{Whole}, nonces: any") - withoutRecent);
+        Given.Within(0.1, Recent / 0.75, BytesPerSecond("state: memory, nonces: any") - withoutRecent);
     }
 
     private static double BytesPerSecond(string storage) => Given.Result($$"""

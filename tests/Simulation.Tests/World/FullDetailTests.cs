@@ -26,6 +26,8 @@ public sealed class FullDetailTests
     private const string Full = Network + Load + "simulation: { detail: full, segmentSize: 20KB, irregular: 20% }\n";
 
     [Theory]
+    [InlineData("{ state: disk }")]
+    [InlineData("{ state: memory }")]
     [InlineData("{ nonces: any }")]
     [InlineData("{ nonces: any, state: memory }")]
     [InlineData("{ nonces: ordered, state: memory, checkpointInterval: 300ms }")]
@@ -67,7 +69,7 @@ public sealed class FullDetailTests
         """).Safety.Violations);
 
     [Theory]
-    [InlineData("any", "", "set `storage.nonces: ordered`")]
+    [InlineData("any", "", "give a new network ordered nonces")]
     [InlineData("ordered", ", retry: { after: 1s, max: 1 }", "remove `retry`")]
     public void Resending_is_refused_where_it_could_pay_twice(string nonces, string retry, string remedy)
     {

@@ -95,9 +95,8 @@ public sealed class BestSettingsTests
     }
 
     [Fact]
-    public void Ordered_nonces_keep_their_checkpoints() => Assert.DoesNotContain(
-        Peaks(Load("storage.state=memory", "storage.checkpointInterval=5s", "storage.nonces=ordered")).SelectMany(peak => peak.Changes),
-        change => change.Path.StartsWith("storage.", StringComparison.Ordinal));
+    public void A_ledger_keeps_its_nonces() => Assert.DoesNotContain(
+        Peaks(Load("storage.nonces=any")).SelectMany(peak => peak.Changes), change => change.Path == "storage.nonces");
 
     [Fact]
     public void The_likely_range_is_the_same_however_uncertain_the_number_of_accounts_is()

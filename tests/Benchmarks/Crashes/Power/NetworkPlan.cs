@@ -16,10 +16,10 @@ internal sealed record NetworkPlan(int Validators, string State, string Transact
     /// <summary>The node with the archive. It keeps no balances.</summary>
     public const string Slim = "slim-1";
 
-    private const string WholeCheckpoints = "state: memory, checkpointInterval: 1s, nonces: ordered";
+    private const string WholeCheckpoints = "state: memory, checkpointInterval: 1s";
 
     private static readonly string[] States =
-        ["state: disk", WholeCheckpoints, "state: memory", WholeCheckpoints, "state: disk, engine: leveldb"];
+        ["state: disk", WholeCheckpoints, "state: memory", "state: disk, nonces: any", "state: disk, engine: leveldb"];
 
     private static readonly string[] Sizes = ["1KB", "6KB", "40KB", "1MB"];
 
