@@ -119,7 +119,8 @@ public sealed class UncertainValueTests
     [Fact]
     public void A_draw_with_conflicting_values_reports_its_error()
     {
-        ScenarioReading reading = Read("consensus: { heartbeat: { value: 40ms, range: [10ms, 400ms], source: a guess } }");
+        ScenarioReading reading =
+            Read("consensus: { electionTimeout: 120ms, heartbeat: { value: 40ms, range: [10ms, 400ms], source: a guess } }");
         ScenarioDraw draw = Draw(reading, "consensus.heartbeat", 0.99);
         Assert.Null(draw.Experiment);
         Assert.Contains("consensus.heartbeat", draw.Error, StringComparison.Ordinal);

@@ -88,6 +88,7 @@ public sealed class CapacityLawTests
                 - { role: validator, count: 5, nodes: 1, cores: 8, memory: 8GB }
                 - { role: business, count: 1, nodes: 1, cores: 8, memory: 8GB }
             network: { default: { latency: 20ms } }
+            consensus: { electionTimeout: 120ms }
             costs: free
             crypto: { scheme: none }
             batching: { maxDelay: 1ms, window: 100KB }
@@ -181,6 +182,7 @@ public sealed class CapacityLawTests
             - { role: validator, count: 5, nodes: 1, cores: 8, memory: 8GB }
             - { role: business, count: {{business}}, nodes: 1, cores: 8, memory: 8GB }
         network: { default: { latency: 20ms } }
+        consensus: { electionTimeout: 120ms }
         costs: free
         crypto: { scheme: none }
         batching: { maxDelay: 1ms, maxTransactions: 20, window: 100MB }

@@ -18,6 +18,10 @@ public sealed class PauseTests
     }
 
     [Fact]
+    public void The_default_timeout_outlasts_long_pauses() =>
+        Assert.Equal(0, Paused("{ every: 3s, length: 300ms }", timeout: "auto").Consensus.Elections);
+
+    [Fact]
     public void Short_pauses_cause_no_elections()
     {
         RunResult paused = Paused("{ every: { distribution: exponential, mean: 1s }, length: 40ms }");
@@ -35,7 +39,7 @@ public sealed class PauseTests
         Assert.True(stalled.Containers.Where(c => c.Id.StartsWith("validator", StringComparison.Ordinal)).All(c => c.ThrottledMs > 0));
     }
 
-    private static RunResult Paused(string pauses) => Given.Result($$"""
+    private static RunResult Paused(string pauses, string timeout = "120ms") => Given.Result($$"""
         warmup: 1s
         duration: 20s
         drain: 10s
@@ -44,6 +48,7 @@ public sealed class PauseTests
             - { role: validator, count: 5, nodes: 1, cores: 4, memory: 4GB }
             - { role: business, count: 1, nodes: 1, cores: 4, memory: 4GB }
         network: lan-10g
+        consensus: { electionTimeout: {{timeout}} }
         runtime: { pauses: {{pauses}} }
         workload: { stages: [ { rate: 2K/s, for: rest } ] }
         """);
@@ -60,6 +65,7 @@ public sealed class PauseTests
             - { role: validator, count: 3, nodes: 1, cores: {{cores}}, memory: 4GB, host: h1, cpuLimit: quota }
             - { role: business, count: 1, nodes: 1, cores: 4, memory: 4GB }
         network: lan-10g
+        consensus: { electionTimeout: 120ms }
         crypto: { verify: every-validator }
         workload: { stages: [ { rate: 30K/s, for: rest } ] }
         """);

@@ -110,19 +110,26 @@ public sealed class QuestionTests
     }
 
     [Theory]
-    [InlineData("validators=5,regions=3", new[] { 2, 2, 1 })]
-    [InlineData("validators=5,network=wan-5-regions", new[] { 1, 1, 1, 1, 1 })]
-    [InlineData("validators=3,regions=3,validators=7", new[] { 3, 2, 2 })]
-    [InlineData("validators=4,regions=3,regions=2", new[] { 2, 2 })]
-    [InlineData("validators=4,regions=3,regions=1", new[] { 4 })]
-    public void Regions_get_equal_shares_of_the_validators_and_timers_for_their_distance(string text, int[] shares)
+    [InlineData("validators=5,regions=3", new[] { 2, 2, 1 }, 1_000)]
+    [InlineData("validators=5,network=wan-5-regions", new[] { 1, 1, 1, 1, 1 }, 1_000)]
+    [InlineData("validators=3,regions=3,validators=7", new[] { 3, 2, 2 }, 1_000)]
+    [InlineData("validators=4,regions=3,regions=2", new[] { 2, 2 }, 500)]
+    [InlineData("validators=4,regions=3,regions=1", new[] { 4 }, 120)]
+    public void Regions_get_equal_shares_of_the_validators_and_timers_for_their_distance(string text, int[] shares, double timeoutMs)
     {
         ExperimentDefinition changed = Asked(text);
 
         Assert.Equal(shares, Validators(changed).CountBy(container => container.Region!).Select(region => region.Value).OrderDescending());
-        Assert.Equal(1, changed.Consensus.ElectionTimeoutMin.Seconds);
+        Assert.Equal(timeoutMs, changed.Consensus.ElectionTimeoutMin.Milliseconds);
         Assert.NotEmpty(changed.Network.Links);
     }
+
+    [Theory]
+    [InlineData("{ electionTimeout: 150ms }", 1_000)]
+    [InlineData("{ leaseReads: true }", 1_000)]
+    [InlineData("{ electionTimeout: 3s }", 3_000)]
+    public void Regions_replace_only_timers_that_are_too_short_for_them(string consensus, double timeoutMs) => Assert.Equal(timeoutMs,
+        Asked("validators=3,regions=3", $"{Small}\nconsensus: {consensus}\n").Consensus.ElectionTimeoutMin.Milliseconds);
 
     [Fact]
     public void A_host_goes_to_one_region_with_all_its_containers()
