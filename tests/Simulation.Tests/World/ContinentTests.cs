@@ -21,6 +21,6 @@ public sealed class ContinentTests
             """);
 
         Assert.Equal(result.Throughput.Submitted, result.Throughput.Final);
-        Assert.InRange(result.Finality.P99, 230, 5_000);
+        Assert.InRange(result.Finality.P99!.Value, 230, 5_000);
     }
 }
