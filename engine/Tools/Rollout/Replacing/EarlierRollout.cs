@@ -75,5 +75,5 @@ public sealed class EarlierRollout
             : !IsBeyondLoopback && AddressPlan.IsBeyondLoopback(experiment.Deployment) ? ClientAccess.Closed : null);
 
     /// <summary>The value at a path of keys in the scenario of the folder; null if it has none.</summary>
-    private string? Value(params string[] keys) => WrittenYaml.TextAt(_scenario, keys);
+    internal string? Value(params string[] keys) => WrittenYaml.TextAt(_scenario, keys);
 }
