@@ -1,3 +1,4 @@
+using Aurigraph.Experiment.Faults;
 using Aurigraph.Simulation.World;
 using Aurigraph.Units;
 
@@ -23,7 +24,11 @@ internal sealed class PlainAgreement(SimulatedWorld world)
     public bool IsLoadDue => !BeganOlder || Spoken is not null || world.Full!.Ledger.HasBatches;
 
     /// <summary>A node that keeps the network at its older version, because it has not run yet; null if there is none.</summary>
-    public SimulatedNode? Unasked => BeganOlder ? Members.FirstOrDefault(node => !node.HasRun) : null;
+    public SimulatedNode? Unasked => BeganOlder && !MeetsForeignFolder ? Members.FirstOrDefault(node => !node.HasRun) : null;
+
+    /// <summary>Such a folder has promised the newest version. Unlike one of another real network, it names the same founders, so
+    /// validators that have no batches yet may believe it.</summary>
+    private bool MeetsForeignFolder => world.Experiment.Faults.Any(fault => fault is CrashFault { Repair: FolderPart.Foreign });
 
     private bool BeganOlder => world.Experiment.Simulation.StoredProtocol is not null;
 }
