@@ -22,6 +22,12 @@ internal sealed class ArchiveConfirmations(NodeSettings settings, IClock clock, 
     // The last entry before the first snapshot, in a world in which gaps are not filled; null if there was none.
     private LogIndex? _beforeGap;
 
+    /// <summary>Whether validators may be keeping entries only because the last checkpoint lacks them.</summary>
+    public bool AwaitsCheckpoint => _archived - _checkpoint >= Step;
+
+    /// <summary>A log always keeps <c>consensus.retainedEntries</c>, so a confirmation for every half of those comes in time.</summary>
+    private int Step => Math.Max(1, settings.Replica.RetainedEntries / 2);
+
     /// <summary>The archive has made the entries up to an index durable.</summary>
     public void OnArchived(LogIndex last) => _archived = LogIndex.Max(_archived, last);
 
@@ -35,13 +41,11 @@ internal sealed class ArchiveConfirmations(NodeSettings settings, IClock clock, 
         _checkpoint = _archived = applied;
     }
 
-    /// <summary>Sends confirmations if they are due. A log always keeps <c>consensus.retainedEntries</c>, so one for every half of those
-    /// comes in time.</summary>
+    /// <summary>Sends confirmations if they are due.</summary>
     public void SendIfDue()
     {
         var reached = LogIndex.Min(_checkpoint, _archived);
-        int step = Math.Max(1, settings.Replica.RetainedEntries / 2);
-        if (reached - _sent < step && (reached.Value < step || clock.Now - _sentAt < RepeatAfter * settings.Slowdown))
+        if (reached - _sent < Step && (reached.Value < Step || clock.Now - _sentAt < RepeatAfter * settings.Slowdown))
             return;
         (_sent, _sentAt) = (reached, clock.Now);
         foreach (NodeId validator in settings.Validators)

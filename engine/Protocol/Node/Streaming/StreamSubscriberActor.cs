@@ -359,6 +359,9 @@ internal sealed class StreamSubscriberActor : UntypedActor
             SendCredit();
         _hasPassedOnCredit = false;
         _snapshot.Check(_applied);
+        // A ledger begins checkpoints only while it follows entries, and none may come after the node has caught up.
+        if (!_restoring && _confirmations is { AwaitsCheckpoint: true })
+            _ledger.Follow([]);
         Confirm();
         // Only the validator that sent the snapshot keeps the entries after it, so the node stays with it however long restoring takes.
         if (!_restoring)
