@@ -6,10 +6,10 @@ namespace Aurigraph.Node.Archives;
 
 /// <summary>Tells all validators up to where this node's archive needs no more entries from them.</summary>
 /// <param name="settings">The settings of the node.</param>
-/// <param name="clock">Its clock.</param>
+/// <param name="ports">The outside.</param>
 /// <param name="link">Sends, and knows the gaps.</param>
 /// <param name="stored">The index of the checkpoint that the node starts from.</param>
-internal sealed class ArchiveConfirmations(NodeSettings settings, IClock clock, NodeLink link, LogIndex stored)
+internal sealed class ArchiveConfirmations(NodeSettings settings, NodePorts ports, NodeLink link, LogIndex stored)
 {
     /// <summary>A confirmation may be lost, and a validator forgets it when it restarts.</summary>
     private static readonly Duration RepeatAfter = Duration.FromSeconds(5);
@@ -17,10 +17,7 @@ internal sealed class ArchiveConfirmations(NodeSettings settings, IClock clock, 
     private LogIndex _checkpoint = stored;
     private LogIndex _archived = stored;
     private LogIndex _sent;
-    private VirtualTime _sentAt = clock.Now;
-
-    // The last entry before the first snapshot, in a world in which gaps are not filled; null if there was none.
-    private LogIndex? _beforeGap;
+    private VirtualTime _sentAt = ports.Clock.Now;
 
     /// <summary>Whether validators may be keeping entries only because the last checkpoint lacks them.</summary>
     public bool AwaitsCheckpoint => _archived - _checkpoint >= Step;
@@ -35,22 +32,18 @@ internal sealed class ArchiveConfirmations(NodeSettings settings, IClock clock, 
     public void OnCheckpoint(LogIndex applied) => _checkpoint = LogIndex.Max(_checkpoint, applied);
 
     /// <summary>A snapshot has skipped entries.</summary>
-    public void OnSnapshot(LogIndex applied)
-    {
-        _beforeGap ??= _archived;
-        _checkpoint = _archived = applied;
-    }
+    public void OnSnapshot(LogIndex applied) => _checkpoint = _archived = applied;
 
     /// <summary>Sends confirmations if they are due.</summary>
     public void SendIfDue()
     {
         var reached = LogIndex.Min(_checkpoint, _archived);
-        if (reached - _sent < Step && (reached.Value < Step || clock.Now - _sentAt < RepeatAfter * settings.Slowdown))
+        if (reached - _sent < Step && (reached.Value < Step || ports.Clock.Now - _sentAt < RepeatAfter * settings.Slowdown))
             return;
-        (_sent, _sentAt) = (reached, clock.Now);
+        (_sent, _sentAt) = (reached, ports.Clock.Now);
         foreach (NodeId validator in settings.Validators)
         {
-            LogIndex? beforeGap = link.Gaps is { } gaps ? gaps.FirstWantedFrom(validator)?.Previous : _beforeGap;
+            LogIndex? beforeGap = link.Gaps is { } gaps ? gaps.FirstWantedFrom(validator)?.Previous : ports.Archive.WholeUpTo;
             link.Send(validator, ArchiveRequest.Confirming(LogIndex.Min(reached, beforeGap ?? reached)), TrafficClass.Control);
         }
     }

@@ -76,7 +76,7 @@ internal sealed class ReplicaActor : UntypedActor, ICoreEnvironment
         _members = new MembershipPlanner(rules, _core, settings.DiskGeneration.Founders!.Count == 0, ProcessOutput);
         _shell = new OrderingShell(settings, ports, link, _core, _ordering, _members, _recent, Context);
         _operations = new ClientOperations(settings.Self, _core, ports.Clients, settings.Slowdown);
-        _log = new ReplicaLog(settings, ports, _core, _ordering, Self, _driver.Complete) { History = history };
+        _log = new ReplicaLog(settings, ports, history, _core, _ordering, Self, _driver.Complete);
         _supply = history is null ? null : new HistorySupply(settings, link, _core, history);
         _applyGate = new ApplyGate(_ordering, _ledger);
         _states = new StateTransfer(settings, ports, link, _core, Context, _ledger);

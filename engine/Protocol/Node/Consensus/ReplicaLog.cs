@@ -15,6 +15,7 @@ internal sealed class ReplicaLog
 {
     private readonly NodeSettings _settings;
     private readonly NodePorts _ports;
+    private readonly HistoryKeeper? _history;
     private readonly IOrderingCore _core;
     private readonly BatchOrdering _ordering;
     private readonly IActorRef _self;
@@ -30,23 +31,22 @@ internal sealed class ReplicaLog
     /// <summary>Creates the log of a validator that has just started.</summary>
     /// <param name="settings">The settings.</param>
     /// <param name="ports">The outside.</param>
+    /// <param name="history">Keeps compacted entries for archives; null in a network without any.</param>
     /// <param name="core">The consensus core, which holds the entries found on disk.</param>
     /// <param name="ordering">The ordering rules.</param>
     /// <param name="self">The validator's actor.</param>
     /// <param name="stored">Learns that a write is durable.</param>
     public ReplicaLog(
-        NodeSettings settings, NodePorts ports, IOrderingCore core, BatchOrdering ordering, IActorRef self, Action<DurableWrite> stored)
+        NodeSettings settings, NodePorts ports, HistoryKeeper? history, IOrderingCore core, BatchOrdering ordering, IActorRef self,
+        Action<DurableWrite> stored)
     {
-        (_settings, _ports, _core, _ordering, _self, _stored) = (settings, ports, core, ordering, self, stored);
+        (_settings, _ports, _history, _core, _ordering, _self, _stored) = (settings, ports, history, core, ordering, self, stored);
         _compaction = new LogCompaction(
             core, settings.Replica.RetainedEntries, settings.Replica.EntriesForLaggards, settings.WholeCheckpointEntries ?? 0,
             settings.Replica.CatchUpEntries);
         _memory = new LogMemory(ports.Memory);
         _end = core.LastIndex;
     }
-
-    /// <summary>Keeps compacted entries for archives; null in a network without any.</summary>
-    public HistoryKeeper? History { get; init; }
 
     /// <summary>Takes up and reports what the disk held at the start. Call this once, before any write.</summary>
     /// <param name="restored">The log on disk.</param>
@@ -114,7 +114,7 @@ internal sealed class ReplicaLog
         _checkpoint = stored;
         if (!_ports.State.IsDurable || _held is not null || _compaction.UpTo(stored, claims, () => _ports.Log.FreeBytes) is not { } upTo)
             return;
-        History?.BeforeCompaction(_core.FirstIndex, upTo);
+        _history?.BeforeCompaction(_core.FirstIndex, upTo);
         _ports.Log.Compact(new SnapshotMark(upTo, _core.TermAt(upTo), _core.Configuration));
         _core.Compact(upTo);
         _memory.CompactTo(upTo);
@@ -143,8 +143,8 @@ internal sealed class ReplicaLog
 
     private void CheckUnarchived()
     {
-        if (History is not null)
-            History.Check();
+        if (_history is not null)
+            _history.Check();
         else if (_ports.Log.Unarchived is { Extent: { IsEmpty: false } kept } store)
             store.Release(kept.Last, bytes: 0); // The scenario no longer has an archive.
     }

@@ -48,7 +48,7 @@ internal sealed class StreamSubscriberActor : UntypedActor
         _ledger = new LedgerApplier(settings, ports, Self, link.Agreement) { Progress = link.Progress };
         _relay = settings.Children.Count > 0 ? new StreamRelay(settings, ports, link, _applied) : null;
         if (settings.Archives.Contains(settings.Self) && ports.State.IsDurable)
-            _confirmations = new ArchiveConfirmations(settings, ports.Clock, link, _applied);
+            _confirmations = new ArchiveConfirmations(settings, ports, link, _applied);
         _snapshot = new SnapshotReceiver(
             new IncomingSnapshot(settings.Accounts, settings.KeepsAccounts ? ports.State.Staging : new NoAccounts(), ports.State.Records),
             settings.Executes ? ports.State : null, link, Self)

@@ -14,7 +14,8 @@ internal static class HistoryAudit
     /// <summary>Compares what the nodes say they have with what was committed. Returns the violation, if any.</summary>
     public static string? Violation(SimulatedWorld world) =>
         !HasExcuse(world) && world.Recorder.History.Lost(world.Experiment) is { } lost
-            ? $"{ArchiveAudit.Property}: entries {lost.First} to {lost.Last} are in no archive and on no validator, without a reason" : null;
+            ? $"{ArchiveAudit.Property}: entries {lost.First} to {lost.Last} are in no archive and on no validator, without a reason"
+            : null;
 
     /// <summary>The gaps that must still be filled, as clauses. This shows that validators can also read what they say they have. With
     /// several archives, a retention may delete an entry before the others have it.</summary>

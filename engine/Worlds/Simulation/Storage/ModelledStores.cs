@@ -104,6 +104,7 @@ internal sealed class ModelledStores : INodeStores
     /// <inheritdoc/>
     public void Wipe()
     {
+        _archive.WholeUpTo = LogIndex.Zero;
         long diskGeneration = _generator.Derive("life", ++_wipes).NextInt64(long.MaxValue - 1) + 1;
         _log.Wipe(new DiskGeneration(diskGeneration, Founders: null, StartedAt: _hardware.Disk.Kernel.Now.Nanoseconds));
     }

@@ -5,6 +5,7 @@ using Aurigraph.Node.Ports;
 using Aurigraph.Simulation.Disk;
 using Aurigraph.Simulation.Threads;
 using Aurigraph.Simulation.Time;
+using Aurigraph.Units;
 
 namespace Aurigraph.Simulation.Storage;
 
@@ -19,8 +20,13 @@ internal sealed class VirtualArchive(VirtualDisk disk, int node, WriterThread? w
     public long Bytes { get; private set; }
 
     /// <inheritdoc/>
+    public LogIndex? WholeUpTo { get; set; } = LogIndex.Zero;
+
+    /// <inheritdoc/>
     public void Store(IReadOnlyList<LogEntry> entries, long bytes, IActorRef replyTo, object completion)
     {
+        if (entries is [var first, ..] && first.Index.Previous <= WholeUpTo && entries[^1].Index > WholeUpTo)
+            WholeUpTo = entries[^1].Index;
         Bytes += bytes;
         _unfinishedBytes += bytes;
         var stored = new Stored(this, bytes, TellEvent.From(_tells, replyTo, completion));
