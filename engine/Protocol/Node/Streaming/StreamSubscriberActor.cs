@@ -48,7 +48,7 @@ internal sealed class StreamSubscriberActor : UntypedActor
         _ledger = new LedgerApplier(settings, ports, Self) { Progress = link.Progress };
         _relay = settings.Children.Count > 0 ? new StreamRelay(settings, ports, link, _applied) : null;
         if (settings.Archives.Contains(settings.Self) && ports.State.IsDurable)
-            _confirmations = new ArchiveConfirmations(settings, ports.Clock, link, _applied);
+            _confirmations = new ArchiveConfirmations(settings, ports, link, _applied);
         _snapshot = new SnapshotReceiver(
             new IncomingSnapshot(settings.Accounts, settings.KeepsAccounts ? ports.State.Staging : new NoAccounts(), ports.State.Records),
             settings.Executes ? ports.State : null, link, Self)
@@ -356,6 +356,9 @@ internal sealed class StreamSubscriberActor : UntypedActor
             SendCredit();
         _hasPassedOnCredit = false;
         _snapshot.Check(_applied);
+        // A ledger begins checkpoints only while it follows entries, and none may come after the node has caught up.
+        if (!_restoring && _confirmations is { AwaitsCheckpoint: true })
+            _ledger.Follow([]);
         Confirm();
         // Only the validator that sent the snapshot keeps the entries after it, so the node stays with it however long restoring takes.
         if (!_restoring)
