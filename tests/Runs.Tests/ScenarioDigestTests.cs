@@ -20,7 +20,7 @@ public sealed class ScenarioDigestTests
     [InlineData("consensus.dissemination=leader", "`consensus.dissemination`")]
     [InlineData("consensus.leaseReads=true", "`consensus.leaseReads` or the times of leases")]
     [InlineData("crypto.verify=every-validator", "`crypto.scheme` or `crypto.verify`")]
-    [InlineData("seed=7", "`seed`")]
+    [InlineData("seed=7", "`seed` or `live.accountSecret`")]
     [InlineData("workload.transactionSize=300B", "the size of transactions")]
     [InlineData("workload.accounts.count=2M", "`workload.accounts.count` or `workload.records`")]
     [InlineData("storage.state=memory", "`storage.state`, `storage.engine` or whole checkpoints")]

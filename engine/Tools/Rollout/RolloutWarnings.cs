@@ -101,7 +101,8 @@ public static class RolloutWarnings
         ];
         foreach ((StartedService kind, NodeAddress? at) in named)
         {
-            if (at is null)
+            // The scenario of a rollout names the servers that the rollout starts.
+            if (at is null || plan.Started.Any(s => s.Name == kind.Name && at == new NodeAddress(s.Name, s.Port)))
                 continue;
             if (plan.Started.Any(s => s.Name == kind.Name))
                 yield return $"live.{kind.Name}.at is replaced, because the rollout starts {kind.Title} for its reservation. " +

@@ -92,6 +92,7 @@ public sealed class ClosedRolloutTests(ITestOutputHelper output) : IDisposable
         await RollOutAsync(OldProgram, ["hosts.yaml", .. OldProgram is null ? ["--set", "live.access=open"] : (string[])[]]);
         await StartAsync(OldProgram);
         CommandProcess without = Drive(OldProgram, "30m");
+        await without.UnderWayAsync();
         await PayAsync(Node(1, "http"));
 
         await RestartEachAsync(withNewFiles: false, "http");
@@ -109,6 +110,7 @@ public sealed class ClosedRolloutTests(ITestOutputHelper output) : IDisposable
         await RollOutAsync(null, $"{Rollout}/scenario.yaml", "--set", "live.access=closing");
         await RestartEachAsync(withNewFiles: true, "http");
         CommandProcess with = Drive(null, "30m");
+        await with.UnderWayAsync();
         await PayAsync(Gateway("http"));
         await PayAsync(Gateway("https"), WithToken);
         await InterruptAsync(without);

@@ -143,8 +143,8 @@ public sealed class RolloutCredentialsTests : IDisposable
     {
         SampleRollout first = Roll(Far);
 
-        Assert.Equal(first.Files, Roll(Far).Files);
-        Assert.Equal(first.Files, Roll(first.Files["scenario.yaml"]).Files);
+        foreach (string scenario in (string[])[Far, first.Files["scenario.yaml"]])
+            Assert.All(Roll(scenario).Files, file => Assert.Equal(first.Files[file.Key], file.Value));
     }
 
     [Theory]

@@ -29,10 +29,9 @@ internal static class NodeContainers
             labels.Add("aurigraph.region", region);
         IEnumerable<int> ports = nodes.SelectMany(n => admits ? (int[])[n.PeerPort, n.HttpPort] : [n.HttpPort])
             .Concat(nodes.Select(n => n.GrpcPort).OfType<int>());
-        ServiceDefinition service = Of(container, nodes, servers, folder: null).OnBridge(ports);
         // Nodes listen on all interfaces here, but only this machine reaches them. The scenario must not say so: users copy it to hosts.
         string[] consent = access is null ? ["--set", "live.access=open"] : [];
-        return service with { Hostname = container.Id, Labels = labels, Command = ["node", .. consent, .. service.Command!.Skip(1)] };
+        return Of(container, nodes, servers, folder: null, consent).OnBridge(ports) with { Hostname = container.Id, Labels = labels };
     }
 
     /// <summary>A container in the file of its host.</summary>
@@ -49,7 +48,8 @@ internal static class NodeContainers
         };
     }
 
-    private static ServiceDefinition Of(Container container, IReadOnlyList<PlannedAddress> nodes, ServicePlan servers, string? folder)
+    private static ServiceDefinition Of(
+        Container container, IReadOnlyList<PlannedAddress> nodes, ServicePlan servers, string? folder, params string[] options)
     {
         IReadOnlyList<CredentialFile> credentials = servers.CredentialsOf(container);
         var beyondImage = NodeVariables.Of(container).Except(NodeVariables.All).ToDictionary(StringComparer.Ordinal);
@@ -59,7 +59,7 @@ internal static class NodeContainers
             PullPolicy = "never",
             Command =
             [
-                "node", "--config", Scenario, "--data", DataFolder, .. SecretFiles.Options(credentials),
+                "node", "--config", Scenario, "--data", DataFolder, .. SecretFiles.Options(credentials), .. options,
                 .. nodes.SelectMany(n => (string[])["--id", n.Node.ToString()]),
             ],
             Secrets = SecretFiles.Names(credentials),

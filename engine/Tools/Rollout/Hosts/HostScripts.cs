@@ -69,7 +69,7 @@ internal static class HostScripts
                 found=$({{SystemdPath}} command -v "$program") \
                   || refuse "systemd would not find $program. Install it in /usr/local/bin, for all users."
                 # Units run as users of their own, who must get through every folder above the program, also behind a link.
-                [[ $found != /* ]] || for place in "$found" "$(realpath "$found")"; do
+                [[ $found != /* ]] || for place in "$(realpath "$found")" "$found"; do
                   while [[ $place == /?* ]]; do
                     [[ $(stat -L -c %A "$place") == *[xt] ]] || refuse "Units could not run $program: $place is closed to other users.
             Run chmod o+rx $place, or install $program in a folder for all users."
