@@ -13,6 +13,8 @@ internal static class FuzzMutants
         OfOrdering("a missing body is requested only once", "Bodies/PullTracker.cs",
             "&& now - VirtualTime.Max(asked.At, _sources[asked.Source].AnsweredAt) < lateness.PullTimeout(asked.Times);",
             "&& asked.Times > 0;"),
+        OfNode("a validator keeps nothing for archives",
+            new Edit("Archives/HistoryKeeper.cs", "if (first > upTo)", "if (upTo > LogIndex.Zero)")),
         OfNode("a read is answered before its index is applied",
             new Edit("Ledger/LedgerApplier.cs", "_reads.Where(l => l.Index <= _book.Applied)", "_reads"),
             new Edit("Ledger/LedgerApplier.cs", "_reads.RemoveAll(l => l.Index <= _book.Applied);", "_reads.Clear();")),
