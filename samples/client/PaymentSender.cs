@@ -6,7 +6,7 @@ using Grpc.Core;
 namespace Aurigraph.SampleClient;
 
 /// <summary>Pays each payment at most once and finds out its fate, also if streams break. It follows the recipe of
-/// docs/guide/applications.md, with one stream for each round. For a network with <c>crypto.scheme: none</c>.</summary>
+/// docs/guide/applications.md, with one stream for each round.</summary>
 /// <param name="nodes">The admitting nodes; at least one.</param>
 /// <param name="headers">The token, if the nodes have one.</param>
 /// <param name="transactionBytes"><c>transaction_bytes</c> of /api/v11/info.</param>
@@ -18,6 +18,7 @@ internal sealed class PaymentSender(
     private const ulong NonceWindow = 64;
 
     private const int BatchBytesMax = 63_996;
+    private const int SignatureBytes = 64;
     private const int IdleRoundsMax = 30;
 
     /// <summary>A node that hangs must be given up while the others still remember the outcomes, which they do for 10 s.</summary>
@@ -31,6 +32,11 @@ internal sealed class PaymentSender(
     private readonly Dictionary<Payment, int> _untold = [];
 
     private bool _hasOrderedNonces;
+
+    /// <summary>Returns the Ed25519 signature of a payer for a transfer; null for a network with <c>crypto.scheme: none</c>.</summary>
+    public Func<long, ReadOnlySpan<byte>, byte[]>? Sign { get; init; }
+
+    private int SignedBytes => transactionBytes + (Sign is null ? 0 : SignatureBytes);
 
     /// <summary>Sends payments until each has its fate, or until nothing has been learned for many rounds.</summary>
     /// <param name="payments">The payments. Those of one payer have rising nonces.</param>
@@ -69,7 +75,7 @@ internal sealed class PaymentSender(
 
     private async Task SendAsync(Transactions.TransactionsClient node, Payment[] round)
     {
-        Payment[][] batches = [.. round.Chunk(BatchBytesMax / transactionBytes)];
+        Payment[][] batches = [.. round.Chunk(BatchBytesMax / SignedBytes)];
         bool mayPayTwice = false;
         using AsyncDuplexStreamingCall<Batch, BatchResults> call = node.SubmitBatches(headers, DateTime.UtcNow + Patience);
         try
@@ -107,14 +113,15 @@ internal sealed class PaymentSender(
 
     private ByteString Encode(Payment[] batch)
     {
-        byte[] bytes = new byte[batch.Length * transactionBytes];
+        byte[] bytes = new byte[batch.Length * SignedBytes];
         for (int i = 0; i < batch.Length; i++)
         {
-            Span<byte> transfer = bytes.AsSpan(i * transactionBytes);
+            Span<byte> transfer = bytes.AsSpan(i * SignedBytes);
             BinaryPrimitives.WriteInt64LittleEndian(transfer, batch[i].Payer);
             BinaryPrimitives.WriteInt64LittleEndian(transfer[8..], batch[i].Payee);
             BinaryPrimitives.WriteInt64LittleEndian(transfer[16..], batch[i].Amount);
             BinaryPrimitives.WriteUInt64LittleEndian(transfer[24..], batch[i].Nonce);
+            Sign?.Invoke(batch[i].Payer, transfer[..transactionBytes]).CopyTo(transfer[transactionBytes..]);
         }
         return ByteString.CopyFrom(bytes);
     }

@@ -3,7 +3,6 @@ using Aurigraph.Experiment;
 using Aurigraph.Live.Network;
 using Aurigraph.Runs;
 using Aurigraph.Scenarios;
-using Aurigraph.Storage;
 
 namespace Aurigraph.CommandLine.Execution;
 
@@ -31,8 +30,7 @@ internal sealed record NetworkScenario(LoadedScenario Scenario, bool Exists)
             bool matters = reading.IsValid && (!isNamed || NetworkExposure.Of(reading.Experiment)?.Refusal is not null);
             found = matters ? search(reading.Experiment!) : null;
         }
-        catch (Exception problem) when (problem is ConnectionException or CertificateException or ClusterSecretException
-            or StorageException or IOException or UnauthorizedAccessException)
+        catch (Exception problem) when (problem is ConnectionException or CertificateException or ClusterSecretException)
         {
             Terminal.Warn($"aurigraph-sim: {problem.Message}");
             return null;

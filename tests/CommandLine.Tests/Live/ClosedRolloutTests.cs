@@ -66,7 +66,7 @@ public sealed class ClosedRolloutTests(ITestOutputHelper output) : IDisposable
     [Requires(typeof(DelayedHosts), "haproxy", "curl")]
     public async Task A_new_rollout_refuses_strangers_and_the_keys_of_the_seed_and_serves_our_own_tools()
     {
-        await RollOutAsync(null, "hosts.yaml", "--set", "live.grpcPort=9500");
+        await RollOutAsync(null, "hosts.yaml");
         await StartAsync(program: null);
 
         await PayAsync(Gateway("https"), WithToken);

@@ -77,7 +77,7 @@ internal sealed class FakeNodeView(NodeId id) : INodeView
         Syncs = 0,
         RefusedConnections = new Dictionary<string, long>(),
         Unreachable = [],
-        Protocol = new(3, 4, 4, []),
+        Protocol = new(8, 8, 8, []),
         Up = [],
         IsReady = true,
     };

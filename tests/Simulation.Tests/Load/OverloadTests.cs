@@ -29,8 +29,8 @@ public sealed class OverloadTests
 
     /// <summary>Each rate is close to the highest that its network carries.</summary>
     [Theory]
-    [InlineData(5_800, SlowDisk)]
-    [InlineData(5_800, SlowDisk, ThroughLeader)]
+    [InlineData(7_400, SlowDisk)]
+    [InlineData(7_400, SlowDisk, ThroughLeader)]
     [InlineData(3_400, "network.nic=10Mbps")]
     [InlineData(2_200, "network.nic=10Mbps", ThroughLeader, "batching.maxDelay=100ms")]
     [InlineData(24_000, "crypto.scheme=ed25519", "crypto.verify=every-validator")]

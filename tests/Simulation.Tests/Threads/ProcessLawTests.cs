@@ -79,8 +79,8 @@ public class ProcessLawTests
     [Fact]
     public void A_checkpoint_pays_for_each_changed_page_once()
     {
-        // 1,500 transfers change all ten pages between two checkpoints.
-        double expected = 3 * 10 * StoreModel.BlockBytes * 1e-6 / StoreModel.CheckpointInterval.Seconds;
+        // 1,500 transfers change all ten pages of balances and all twenty pages of nonces between two checkpoints.
+        double expected = 3 * 30 * StoreModel.BlockBytes * 1e-6 / StoreModel.CheckpointInterval.Seconds;
         Assert.InRange(Cores(Run("checkpointPerByte: 1us").Result), 0.88 * expected, 1.05 * expected);
     }
 

@@ -68,7 +68,7 @@ public sealed class FootprintLawTests
 
     [Fact]
     public void Each_node_holds_all_balances() =>
-        Assert.Equal(3 * 8_000_000, Validators(Run("", 1, "storage: { state: memory }", accounts: "1M")).Memory.StateCache);
+        Assert.Equal(3 * 24_000_000, Validators(Run("", 1, "storage: { state: memory }", accounts: "1M")).Memory.StateCache);
 
     [Theory]
     [InlineData("64MB", 2, 3.3e6)] // 10,000 transactions write two accounts of 125 + 40 B each.
@@ -86,7 +86,7 @@ public sealed class FootprintLawTests
     {
         RunResult result = Run(
             "memoryPerQueuedTransaction: 1KB, memoryBodyGarbage: 1GB, applyPerTransaction: 1ms", 300_000,
-            "storage: { cache: 8MB, writeBuffer: 4MB }\nmempool: { maxBytes: 1GB }", memory: "200MB");
+            "storage: { cache: 8MB, writeBuffer: 4MB, nonces: any }\nmempool: { maxBytes: 1GB }", memory: "200MB");
 
         Assert.True(result.Throughput.Rejections["overloaded"] > 0);
         Assert.All(result.Containers, c => Assert.Equal(0, c.MemoryKills));

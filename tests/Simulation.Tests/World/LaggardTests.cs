@@ -17,7 +17,7 @@ public sealed class LaggardTests
 
         """;
 
-    private const string Whole = "storage: { state: memory, checkpointInterval: 1s }\n";
+    private const string Whole = "storage: { state: memory, checkpointInterval: 1s, nonces: any }\n";
 
     [Theory]
     [InlineData("crash: slim-1")]

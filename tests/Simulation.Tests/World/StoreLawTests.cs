@@ -93,8 +93,8 @@ public sealed class StoreLawTests
     [Fact]
     public void Accounts_in_memory_are_never_read_from_the_store_and_are_written_in_pages()
     {
-        RunResult result = Given.Result(Scenario(1, "", offered: 1, "state: memory").Replace("writeBuffer: 200KB", "writeBuffer: 64MB",
-            StringComparison.Ordinal));
+        RunResult result = Given.Result(Scenario(1, "", offered: 1, "state: memory, nonces: any")
+            .Replace("writeBuffer: 200KB", "writeBuffer: 64MB", StringComparison.Ordinal));
         Assert.Null(result.Storage.CacheHitRatio);
         // On each of five nodes the 1,500 changes between two checkpoints fall on 1,049 of 1,954 pages of 4 KB; each page is written to the
         // store's log. A full write buffer has each of the 8 MB of pages eight times, and flushes it once.

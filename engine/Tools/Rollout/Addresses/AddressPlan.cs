@@ -32,11 +32,12 @@ public static class AddressPlan
     internal static bool IsBeyondLoopback(Deployment deployment) =>
         deployment.Hosts.Any(h => h.Address is { } address && !NodeAddress.IsLoopback(address));
 
-    /// <summary>Gives an experiment whose clients need gRPC a first port for it, unless it has one: the gateway must know it.</summary>
+    /// <summary>Gives an experiment a first port for gRPC, unless it has one: the gateway must know it. An open network gets that port only
+    /// if its clients need it.</summary>
     internal static ExperimentDefinition WithClientPorts(ExperimentDefinition experiment)
     {
         LiveSettings live = experiment.Live;
-        if (!experiment.Workload.Protocol.IsGrpc() || live.Services.GrpcPort is not null)
+        if (!(experiment.Workload.Protocol.IsGrpc() || live.NeedsCredentials) || live.Services.GrpcPort is not null)
             return experiment;
         int first = Math.Max(UsualGrpcPort, Of(experiment.Deployment)[^1].HttpPort + 1);
         return experiment with { Live = live with { Services = live.Services with { GrpcPort = first } } };

@@ -55,14 +55,14 @@ public sealed record NodeProcess
             Logs.For(Nodes).Warn(
                 $"The scenario's network is emulated, but only the nodes of this process share its bandwidths. {NetworkNotes.Limits}");
         }
-        if (Scenario.Experiment.Storage.Nonces == NonceRule.Any)
-            Logs.For(Nodes).Warn("The ledger has `storage.nonces: any`, so a transfer that is sent again can be paid again.");
-        if (NetworkExposure.Of(Scenario.Experiment) is { } exposure)
-            Logs.For(Nodes).Warn(exposure.Warning);
         var broken = new TaskCompletionSource<Exception>(TaskCreationOptions.RunContinuationsAsynchronously);
         await using var host = new NodeHost(Options() with { Broken = (_, cause) => broken.TrySetResult(cause) });
         foreach (NodeId node in Nodes)
             await host.StartAsync(node);
+        if (Scenario.Experiment.Storage.Nonces == NonceRule.Any)
+            Logs.For(Nodes).Warn("The ledger has `storage.nonces: any`, so a transfer that is sent again can be paid again.");
+        if (NetworkExposure.Of(Scenario.Experiment) is { } exposure)
+            Logs.For(Nodes).Warn(exposure.Warning);
         up();
         Task stopped = FollowAsync(line => ObeyAll(host, line), cancellation);
         return await Task.WhenAny(stopped, broken.Task) == stopped ? null : await broken.Task;

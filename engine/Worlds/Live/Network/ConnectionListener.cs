@@ -208,11 +208,12 @@ internal sealed class ConnectionListener(SocketNetwork network, SocketNetworkOpt
             return (RefusalKind.Certificate, $"the certificate of {who} is not accepted: {error}");
         if (greeting.Cluster != options.Cluster)
             return (RefusalKind.Cluster, $"{who} belongs to cluster '{greeting.Cluster}'; expected '{options.Cluster}'");
-        if (greeting.Kind == ConnectionKind.Client && !greeting.Digest.Span.ContainsAnyExcept((byte)0))
+        bool hasOwnTerms = greeting.Digest.Span.SequenceEqual(options.ScenarioDigest.Span);
+        if (!hasOwnTerms && greeting.Kind == ConnectionKind.Client && !greeting.Digest.Span.ContainsAnyExcept((byte)0))
             return (RefusalKind.Inquiry, "");
         if (VersionsFor(greeting) is var versions && versions.SharedWith(greeting.Versions) is null)
             return (RefusalKind.Version, $"{who} {versions.Against(greeting.Versions)}");
-        if (!greeting.Digest.Span.SequenceEqual(options.ScenarioDigest.Span))
+        if (!hasOwnTerms)
             return (RefusalKind.Scenario,
                 $"{who} {NetworkTerms.Difference(options.ScenarioDigest, greeting.Digest, options.Application, greeting.Application)}");
         if (greeting.Receiver != options.Self && !(greeting.Kind == ConnectionKind.Client && greeting.Receiver.IsNone))

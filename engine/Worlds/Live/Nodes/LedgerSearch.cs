@@ -19,14 +19,7 @@ public static class LedgerSearch
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(3);
 
     /// <summary>The rule that the first of some data folders records; null if all are new. Changes nothing.</summary>
-    /// <exception cref="StorageException">A folder has an identity that cannot be read.</exception>
-    public static NonceRule? InFolders(IEnumerable<string> folders) =>
-        folders.Select(folder => DataFolder.IdentityIn(LocalMachine.At(folder))).FirstOrDefault(identity => identity is not null) switch
-        {
-            null => null,
-            { OrdersNonces: true } => NonceRule.Ordered,
-            _ => NonceRule.Any,
-        };
+    public static NonceRule? InFolders(IEnumerable<string> folders) => folders.Select(In).FirstOrDefault(rule => rule is not null);
 
     /// <summary>Asks nodes for their rule, all at once; null if none of them runs.</summary>
     /// <param name="live">The name and the credentials of the cluster.</param>
@@ -51,6 +44,20 @@ public static class LedgerSearch
         // A guess would stay in the new folder after the operator has corrected the credentials.
         return Array.Find(answers, answer => answer.Kind is RefusalKind.Secret or RefusalKind.Certificate or RefusalKind.Cluster)
             is { } refusal ? throw refusal : null;
+    }
+
+    private static NonceRule? In(string folder)
+    {
+        try
+        {
+            return DataFolder.IdentityIn(LocalMachine.At(folder)) is not { } identity ? null
+                : identity.OrdersNonces ? NonceRule.Ordered : NonceRule.Any;
+        }
+        catch (Exception unread) when (unread is StorageException or IOException or UnauthorizedAccessException)
+        {
+            // The folder is not new. Opening or verifying it comes next, and reports this error with its remedy.
+            return NonceRule.Ordered;
+        }
     }
 
     /// <summary>Returns why the connection was not made.</summary>
