@@ -12,7 +12,7 @@ public sealed class MeasuredCauseTests
     private const string Light = "workload.stages[0].rate=500/s";
 
     [Theory]
-    [InlineData("finality.p99 < 20ms", "checkpoints", "checkpoint of 32", "duration=7s", Light, "workload.accounts.count=4M",
+    [InlineData("finality.p99 < 20ms", "checkpoints", "checkpoint of 96", "duration=7s", Light, "workload.accounts.count=4M",
         "storage={ state: memory, checkpointInterval: 3s }", "costs.diskBandwidth=100MB/s")]
     [InlineData("finality.p95 < 100ms", "nic", "`scan` has 8", "duration=6s", Light, "network.nic=1Gbps",
         "workload.mix=[{ name: pay, share: 99.8% }, { name: scan, share: 0.2%, size: 8MB }]")]

@@ -78,8 +78,8 @@ public sealed class RemedyTests
 
     [Theory]
     [InlineData("cores", "slim-container-1", "deployment.containers[2]={ role: slim, nodes: 2, cores: 0.01, memory: 1GB }")]
-    [InlineData("snapshot", "consensus.snapshotRate", "deployment.containers[2]={ role: slim, cores: 2, memory: 1GB }", "duration=12s",
-        Light, "consensus={ retainedEntries: 20, snapshotRate: 2MB }", "storage.dataSize=30MB", "batching.maxDelay=20ms",
+    [InlineData("snapshot", "consensus.snapshotRate", "deployment.containers[2]={ role: slim, cores: 2, memory: 1GB, follow: headers }",
+        "duration=12s", Light, "consensus={ retainedEntries: 20, snapshotRate: 2MB }", "storage.dataSize=30MB", "batching.maxDelay=20ms",
         "faults=[{ at: 600ms, crash: slim-1, restartAfter: 3s }]")]
     [InlineData("fault", "CPU at 5 %", "costs.applyPerTransaction=1ms", "duration=6s", Light,
         "faults=[{ at: 600ms, slow: follower, cpu: 0.05, for: 1h }]")]
@@ -96,7 +96,7 @@ public sealed class RemedyTests
     }
 
     [Theory]
-    [InlineData("checkpoints", "checkpoint of 8.0", "workload.accounts.count=1M", "storage={ state: memory, checkpointInterval: 3s }",
+    [InlineData("checkpoints", "checkpoint of 7.9", "workload.accounts.count=330K", "storage={ state: memory, checkpointInterval: 3s }",
         "costs.diskBandwidth=10MB/s", "consensus.heartbeat=20ms", "duration=6s", Light)]
     [InlineData("pauses", "runtime.pauses", "runtime.pauses={ every: 1s, length: 130ms }", "consensus.heartbeat=20ms",
         "consensus.electionTimeout=400ms", "warmup=2s", "duration=4s", Light)]

@@ -9,7 +9,8 @@ public sealed class ScenarioDigestTests
     /// <summary>If this fails, the release refuses the nodes of the one before it. Do not change the value.</summary>
     [Fact]
     public void The_digest_is_the_same_in_every_release() =>
-        Assert.Equal("5b6968e30171730508a5d97c140b84a37347d57b6cce76f62b508f156b860000", Convert.ToHexStringLower(Of("option-b").Span));
+        Assert.Equal("5b6968e30171730508a5d97c140b84a37347d57b6cce76f62b508f156b860000",
+            Convert.ToHexStringLower(Of("option-b", "storage.nonces=any").Span));
 
     [Fact]
     public void Deployment_timers_load_and_costs_may_differ() =>

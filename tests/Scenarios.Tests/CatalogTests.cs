@@ -108,7 +108,7 @@ public sealed class CatalogTests
     [Fact]
     public void Slim_containers_of_192_MB_fit_but_make_the_cluster_smaller_than_stated()
     {
-        ScenarioReading reading = ScenarioReader.Read("option-b-slim192");
+        ScenarioReading reading = ScenarioReader.Read("option-b-slim192", ["storage.nonces=any"]);
         Deployment deployment = reading.Experiment!.Deployment;
         Assert.All(deployment.Containers.Where(c => c.Role == NodeRole.Slim),
             c => Assert.InRange((double)(c.Memory - c.FixedMemory).Bytes / c.Memory.Bytes, 0.3, 0.4));

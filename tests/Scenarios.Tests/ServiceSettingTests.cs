@@ -33,7 +33,7 @@ public sealed class ServiceSettingTests
     [InlineData("live.grpcPort", "ports 7599 to 7600, but 7600 belongs to validator-1", "live.grpcPort=7599")]
     [InlineData("live.grpcPort", "9002 belongs to business-1", "live.grpcPort=9002",
         "live.addresses=[ { node: business-1, at: 10.0.0.2:9000 } ]")]
-    [InlineData("live.maxStreamAge", "could pay twice", "live.maxStreamAge=10min")]
+    [InlineData("live.maxStreamAge", "could pay twice", "live.maxStreamAge=10min", "storage.nonces=any")]
     public void A_setting_that_cannot_work_is_an_error_at_its_key(string key, string text, params string[] changes)
     {
         string error = Assert.Single(ScenarioReader.ReadText(Scenario, "services.yaml", changes).Errors).ToString();

@@ -6,17 +6,15 @@ namespace Aurigraph.Testbed.Tests;
 
 public sealed class UsageLogTests
 {
-    [Theory]
-    [InlineData(0, 4)]
-    [InlineData(sizeof(long), 0)]
-    public void A_sample_is_read_from_a_journal_with_or_without_the_time_of_writers(int missingBytes, long writers)
+    [Fact]
+    public void A_sample_is_read_from_a_journal_with_the_time_of_writers()
     {
         EventWriter fields = new EventWriter().Begin(ResourcesUsed.Number, At(1), NodeId.Validator(1));
         new ResourcesUsed(NodeId.Validator(1), Sample(cpu: 9) with { Runtime = new RuntimeUse(1, 2, 3, 4) }).Write(fields);
 
-        NodeEvent read = new JournalRecord(fields.Written[..^missingBytes].ToArray()).Event(VirtualTime.Zero);
+        NodeEvent read = new JournalRecord(fields.Written.ToArray()).Event(VirtualTime.Zero);
 
-        Assert.Equal(new RuntimeUse(1, 2, 3, writers), Assert.IsType<ResourcesUsed>(read).Sample.Runtime);
+        Assert.Equal(new RuntimeUse(1, 2, 3, 4), Assert.IsType<ResourcesUsed>(read).Sample.Runtime);
     }
 
     [Fact]

@@ -155,6 +155,7 @@ public static class MetricTable
         Hosts(all);
         Add(all, MetricScope.Run, "cpu", MetricUnit.Milliseconds, "perTransactionMs", "collectionPerTransactionMs");
         Add(all, MetricScope.Run, "cpu", MetricUnit.Bytes, "allocatedPerTransaction");
+        Add(all, MetricScope.Run, "lostHistory", MetricUnit.Count, "entries", "first", "last");
         Add(all, MetricScope.Run, "machineSpeed", MetricUnit.Ratio, "relative", "slowest", "fastest", "stolenShare");
         Add(all, MetricScope.Run, "storage", MetricUnit.Ratio, "cacheHitRatio");
         Add(all, MetricScope.Run, "storage", MetricUnit.Count, "writeAmplification", "readsPerTransaction");

@@ -11,7 +11,7 @@ internal static class ServiceKeys
     public static readonly Key<bool> Tls = new("tls", new SwitchShape(),
         "Whether nodes demand TLS, and verify the certificate and the name of the server.")
     {
-        DefaultNote = "`true` with `authority`, and beyond loopback with `live.access: closed`",
+        DefaultNote = "none: TLS is used with `authority`, and beyond loopback with `live.access: closed`",
     };
     public static readonly Key<string> Authority = new("authority", TextShape.File,
         "Certificate of the authority that signed the server's certificate (PEM).") { DefaultNote = "none: those of the system" };

@@ -121,7 +121,8 @@ public sealed class DiskCeilingTests
     public void Full_write_buffers_bring_checkpoints_forward()
     {
         ExperimentDefinition experiment =
-            Given.Catalog("option-b", "storage.state=memory", "costs.diskBandwidth=2GB/s", "costs.diskSyncLatency=0ms");
+            Given.Catalog("option-b", "storage.state=memory", "storage.nonces=any",
+                "costs.diskBandwidth=2GB/s", "costs.diskSyncLatency=0ms");
         double withItsMemory = Given.Ceiling(experiment, Resources.DiskBandwidth).Tps;
         double withPlenty = Given.Ceiling(experiment with { ModelsProcessMemory = false }, Resources.DiskBandwidth).Tps;
         Assert.InRange(withPlenty / (2e9 / (5 * (625 + 314))), 0.85, 1);

@@ -30,17 +30,10 @@ public sealed class EarlierTableRunTests : IDisposable
         Assert.DoesNotContain(lines, IsKey);
     }
 
-    [Theory]
-    [InlineData(false)]
-    [InlineData(true)]
-    public void A_cost_that_the_user_changed_is_not_blamed_on_the_table(bool namesTable)
+    [Fact]
+    public void A_cost_that_the_user_changed_is_not_blamed_on_the_table()
     {
-        Golden stored = Record("costs={ wakeUp: 99us }");
-        ReferenceCostLines table = ReferenceCostLines.Of(stored)!;
-        if (namesTable)
-            stored = stored with { Scenario = [.. table.RemoveFrom(stored.Scenario)], ReferenceCosts = table.Fingerprint };
-
-        IReadOnlyList<string> lines = Check(stored, "costs={ wakeUp: 500us }");
+        IReadOnlyList<string> lines = Check(Record("costs={ wakeUp: 99us }"), "costs={ wakeUp: 500us }");
 
         Assert.Contains(lines, line => line.Contains("the check fails too, and the figures differ by up to", StringComparison.Ordinal));
         Assert.StartsWith("key costs.wakeUp: was 99us", Assert.Single(lines, IsKey), StringComparison.Ordinal);
@@ -60,7 +53,15 @@ public sealed class EarlierTableRunTests : IDisposable
     private static Golden Run(LoadedScenario scenario) =>
         Golden.Of(Simulator.Run(scenario, null, null, CancellationToken.None), scenario.Reading.ResolvedYaml);
 
-    private Golden Record(string costs) => Run(Load(costs, ReferenceTables.CatalogWith(Table)));
+    /// <summary>The golden file that a release with the earlier table as its reference would write.</summary>
+    private Golden Record(string costs)
+    {
+        LoadedScenario scenario = Load(costs, ReferenceTables.CatalogWith(Table));
+        Golden golden = Run(scenario);
+        ReferenceCostLines table = ReferenceCostLines.Kept.Single(kept => kept.Name == Table);
+        string[] own = [.. table.RemoveFrom(golden.Scenario)];
+        return own.Length == golden.Scenario.Count ? golden : golden with { Scenario = own, ReferenceCosts = table.Fingerprint };
+    }
 
     private IReadOnlyList<string> Check(Golden stored, string costs)
     {

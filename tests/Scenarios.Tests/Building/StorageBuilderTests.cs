@@ -35,7 +35,8 @@ public sealed class StorageBuilderTests
 
     [Theory]
     [InlineData("state: disk, cache: 64MB", 64_000_000)]
-    [InlineData("state: memory, cache: 64MB", 8_000_000)]
+    [InlineData("state: memory, cache: 64MB", 24_000_000)]
+    [InlineData("state: memory, cache: 64MB, nonces: any", 8_000_000)]
     [InlineData("state: memory, engine: memory, cache: 64MB", 64_000_000)]
     public void Accounts_in_memory_replace_the_cache(string storage, long bytes) =>
         Assert.Equal(bytes, Read($"storage: {{ {storage} }}").Experiment!.Deployment.Containers[0].StateCache.Bytes);

@@ -225,7 +225,7 @@ public sealed class QuestionTests
     [Fact]
     public void A_row_has_the_knee_of_its_file_and_goes_on_beside_rows_that_cannot_start()
     {
-        CapacityStudy study = Study(Small, "clients=pigeon", "workload.mix[0].cpu=2ms", "accounts=900M");
+        CapacityStudy study = Study(Small, "clients=pigeon", "workload.mix[0].cpu=2ms", "accounts=300M");
         (StudyCase invalid, StudyCase slower, StudyCase large) = (study.Cases[0], study.Cases[1], study.Cases[2]);
 
         Assert.Equal(Study(Assert.Single(slower.Files).Text).Scenarios[0].Knee!.Mid, slower.Tps);

@@ -88,7 +88,7 @@ public sealed class KeptNeedTests
 
         Probe answer = await new LoadProbe(new SimulatedProbes(1, null), [P99]).AskAsync(scenario, tps, 1, CancellationToken.None);
 
-        Assert.Equal(isSustained, answer.IsSustained);
+        Assert.True(isSustained == answer.IsSustained, answer.Reason);
     }
 
     [Fact]

@@ -16,8 +16,7 @@ public sealed class ShippedScenariosTests
             .Select(file => Path.GetFileNameWithoutExtension(file));
 
         Assert.Equal(
-            "clock-jump duplicates failed-sync memory-pressure power-cut power-failure restored-backup rolling-upgrade sequencer "
-                + "wrong-date",
+            "clock-jump duplicates failed-sync memory-pressure power-cut power-failure restored-backup sequencer wrong-date",
             string.Join(' ', refused.Order(StringComparer.Ordinal)));
     }
 }

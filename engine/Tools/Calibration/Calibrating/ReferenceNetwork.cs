@@ -124,7 +124,8 @@ public sealed record ReferenceNetwork(string Name, (int Processes, int Nodes) Va
         string Containers(string role, int count, int nodes) => FormattableString.Invariant(
             $"{{ role: {role}, count: {count}, nodes: {nodes}, cores: {cores}, memory: 1GB, host: here, cpuLimit: quota }}");
         string slim = Slim > 0 ? $", {Containers("slim", 1, Slim)}" : "";
-        string whole = IsWhole ? ", checkpointInterval: 3s, nonces: ordered" : "";
+        // Without whole checkpoints, writing the pages of nonces would limit the networks that are meant to fill their cores.
+        string whole = IsWhole ? ", checkpointInterval: 3s" : IsOnDisk ? "" : ", nonces: any";
         // Signatures fill the machine only if they are checked one by one. With groups, the driver could not sign enough of them.
         string groups = FillsMachine ? "false" : "true";
         string latency = IsEmulated ? "2ms" : "10us";

@@ -42,7 +42,7 @@ public sealed record DrawnDesign
     /// <summary>Whether bodies pass through the leader.</summary>
     public bool IsThroughLeader { get; init; }
 
-    /// <summary>Whether balances in memory are written as whole checkpoints, with ordered nonces.</summary>
+    /// <summary>Whether balances in memory are written as whole checkpoints.</summary>
     public bool HasWholeCheckpoints { get; init; }
 
     /// <summary>The resource that is meant to limit it.</summary>

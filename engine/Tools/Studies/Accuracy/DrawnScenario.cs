@@ -48,7 +48,7 @@ internal sealed class DrawnScenario(DrawnDesign design, LedgerMachine machine)
         // Behind a slow device, batches would grow until only a few of them fall into the window.
         string batchSize = design.HasSlowDevice ? ", maxTransactions: 200" : "";
         string state = design.IsOnDisk ? "disk" : "memory";
-        string whole = design.HasWholeCheckpoints ? ", checkpointInterval: 4s, nonces: ordered" : "";
+        string whole = design.HasWholeCheckpoints ? ", checkpointInterval: 4s" : "";
         string scheme = design.IsPostQuantum ? "ml-dsa-44" : "ed25519";
         return Invariant($$"""
             schema: aurigraph.sim/1

@@ -33,7 +33,8 @@ public static class LiveSupport
             yield return "live.emulateHardware: containers cannot be limited when all nodes run in one process; remove --in-process";
         if (experiment.Live.HardwareSlowdown > EmulatedCores.SlowdownMax)
             yield return $"live.slowdown: the kernel cannot slow a core more than {EmulatedCores.SlowdownMax} times; use a smaller factor";
-        foreach (string error in OfNodes(experiment).Concat(OfPayers(experiment)).Concat(LiveFaultSupport.Unsupported(experiment, inProcess)))
+        IEnumerable<string> ofFaults = LiveFaultSupport.Unsupported(experiment, inProcess);
+        foreach (string error in OfNodes(experiment).Concat(OfPayers(experiment)).Concat(ofFaults))
             yield return error;
     }
 

@@ -74,8 +74,8 @@ public static class NetworkTerms
             return $"runs {(isUntold ? "another application or version" : LedgerSettings.Describe(applicationThere))}, but this side "
                 + $"runs {LedgerSettings.Describe(applicationHere)}: start both with the same program and the same `application`";
         if (NoncesIn(here.Span) != NoncesIn(there.Span))
-            return $"has `storage.nonces: {(NoncesIn(there.Span) == NonceRule.Any ? "any" : "ordered")}`, but this side has the other rule: "
-                + "use the rule that the ledger began with. A new node that has started with the wrong one needs an empty folder again";
+            return $"has `storage.nonces: {(NoncesIn(there.Span) == NonceRule.Any ? "any" : "ordered")}`, but this side has the other "
+                + "rule: use the one that the ledger began with. A new node that has started with the wrong one needs an empty folder";
         string[] keys = [.. Terms.Where((_, i) => !here.Span[PlaceOf(i)].SequenceEqual(there.Span[PlaceOf(i)])).Select(t => t.Keys)];
         return $"runs another scenario (digest {Convert.ToHexStringLower(here.Span[..4])}.. here, "
             + $"{Convert.ToHexStringLower(there.Span[..4])}.. there){(keys.Length > 0 ? ", which differs in " : "")}"
