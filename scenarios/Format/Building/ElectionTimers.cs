@@ -44,7 +44,7 @@ internal static class ElectionTimers
     private static Duration LongestSilence(ConsensusSettings timers, ValidatorDelays delays)
     {
         Duration election = (delays.RoundTrip * 3L) + delays.VoteSyncs;
-        Duration lateness = Duration.Max(Duration.Max(timers.Heartbeat, delays.Standstill),
+        var lateness = Duration.Max(Duration.Max(timers.Heartbeat, delays.Standstill),
             delays.LosesPackets ? delays.Retransmission(timers) : Duration.Zero);
         return Duration.Max(election, delays.HeartbeatGap(timers) + lateness);
     }

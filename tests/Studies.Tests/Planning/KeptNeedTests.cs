@@ -82,9 +82,9 @@ public sealed class KeptNeedTests
     [InlineData(1_000, false)]
     public async Task A_probe_counts_a_rare_kind_that_its_window_does_not_hold(double tps, bool isSustained)
     {
-        // The window lasts most of an hour. Few batches and heartbeats make that quick to simulate.
+        // The window lasts most of an hour. Few batches, heartbeats and checkpoints make that quick to simulate.
         ExperimentDefinition scenario = Load(Plain, Netting, "batching.maxDelay=150ms", "consensus.heartbeat=200ms",
-            "consensus.electionTimeout=2s").Experiment;
+            "consensus.electionTimeout=2s", "storage={ state: memory, checkpointInterval: 5s }").Experiment;
 
         Probe answer = await new LoadProbe(new SimulatedProbes(1, null), [P99]).AskAsync(scenario, tps, 1, CancellationToken.None);
 

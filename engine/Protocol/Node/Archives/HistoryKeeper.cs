@@ -88,7 +88,7 @@ internal sealed class HistoryKeeper
     {
         if (IsEmpty)
             return;
-        LogIndex unconfirmed = LogIndex.Max(_first, _confirmed.Next);
+        var unconfirmed = LogIndex.Max(_first, _confirmed.Next);
         _first = LogIndex.Max(_first, _store.Extent.First);
         Report(dropped: Math.Max(0, _first - unconfirmed));
         if (!IsEmpty)

@@ -60,7 +60,7 @@ internal sealed class ReplicaActor : UntypedActor, ICoreEnvironment
         (_settings, _ports, _link) = (settings, ports, link);
         RecoveredLog recovered = ports.Log.Recover();
         LedgerState state = ports.State.Recover() ?? LedgerState.Empty;
-        HistoryKeeper? history = HistoryKeeper.Of(settings, ports, state);
+        var history = HistoryKeeper.Of(settings, ports, state);
         NodePorts ofLedger = history is null ? ports : ports with { Probe = history.Hashes };
         _ledger = new LedgerApplier(settings, ofLedger, Self) { Progress = link.Progress };
         RestoredState restored = recovered.State ?? RestoredState.None;
