@@ -32,11 +32,11 @@ deployment:
         readLatency: { value: 1.05ms, range: [800us, 1.8ms], source: the list }, queueDepth: 32 } }
     - { id: machine-4, machine: c6in.2xlarge, dataPath: "/mnt/data", cores: 8, smtYield: { value: 0.6, range: [0.55, 0.7], source: guess },
         memory: 14602MB, nic: 12.5Gbps,
-        disk: { size: 33914136MB, bandwidth: 692MB/s, syncLatency: { value: 2ms, range: [1.2ms, 4ms], source: the list }, readIops: 3K/s,
+        disk: { size: 1017407960MB, bandwidth: 781MB/s, syncLatency: { value: 2ms, range: [1.2ms, 4ms], source: the list }, readIops: 25K/s,
         readLatency: { value: 1.05ms, range: [800us, 1.8ms], source: the list }, queueDepth: 32 } }
     - { id: machine-5, machine: c6in.2xlarge, dataPath: "/mnt/data", cores: 8, smtYield: { value: 0.6, range: [0.55, 0.7], source: guess },
         memory: 14602MB, nic: 12.5Gbps,
-        disk: { size: 33914136MB, bandwidth: 692MB/s, syncLatency: { value: 2ms, range: [1.2ms, 4ms], source: the list }, readIops: 3K/s,
+        disk: { size: 1017407960MB, bandwidth: 781MB/s, syncLatency: { value: 2ms, range: [1.2ms, 4ms], source: the list }, readIops: 25K/s,
         readLatency: { value: 1.05ms, range: [800us, 1.8ms], source: the list }, queueDepth: 32 } }
     - { id: gateway-1, machine: c6in.2xlarge, cores: 8, smtYield: { value: 0.6, range: [0.55, 0.7], source: guess }, memory: 14602MB,
         nic: 12.5Gbps,
@@ -69,7 +69,7 @@ workload:
   transactionSize: 250B
   client: { protocol: grpc-batch, failover: true }
 crypto: { scheme: ed25519, verify: ingress }
-storage: { state: memory, accountSize: 125B, retention: 1d, checkpointInterval: 5s, nonces: ordered }
+storage: { state: memory, accountSize: 125B, checkpointInterval: 5s }
 costs: epyc-milan-ssd
 thresholds:
   - lost == 0

@@ -166,6 +166,7 @@ public sealed class CapacityLawTests
             network: ideal
             costs: { base: free, verifySignature: 100us }
             mempool: { maxTransactions: 5000 }
+            storage: { nonces: any }  # so that no checked transaction waits for an earlier one
             workload: { stages: [ { rate: 40K/s, for: rest } ] }
             """);
         Given.Within(0.02, 2 / 100e-6, result.Throughput.CommittedTps);

@@ -151,7 +151,7 @@ internal sealed class ContainerSizes(DesignSpace space, Shortage shortage)
         needed <= cores ? cores : Math.Max(cores, Math.Min(space.Parts.CoresMax, Math.Ceiling(needed * (1 - 1e-9))));
 
     /// <summary>A generous estimate: memory is cheap, and a container that exceeds its limit dies.</summary>
-    public double Needed(ExperimentDefinition experiment, Container container)
+    public double Needed(ExperimentDefinition experiment, Container container, bool withOutcomes = true)
     {
         double size = experiment.TransactionBytes;
         int origins = Math.Max(1, experiment.Deployment.Nodes(experiment.Workload.SubmitTo).Count());
@@ -162,7 +162,7 @@ internal sealed class ContainerSizes(DesignSpace space, Shortage shortage)
         if (container.Role == experiment.Workload.SubmitTo)
             ofNode += experiment.Mempool.MaxBytes.Bytes + (Math.Min(experiment.Mempool.MaxBytes.Bytes / size,
                 5 * WindowSeconds * _tps / (experiment.Workload.ToLeader ? 1 : origins)) * ((4 * size) + 640));
-        ofNode += OutcomeMemory.SpareNeeded(experiment, container.Role, _tps);
+        ofNode += withOutcomes ? OutcomeMemory.SpareNeeded(experiment, container.Role, _tps) : 0;
         var store = StoreModel.Of(experiment, container);
         ofNode += 3 * store.ChangedBytes(Math.Min(store.CheckpointTransactionsMax, _tps * StoreModel.CheckpointInterval.Seconds));
         // A validator sets aside an eighth of its memory for the log between whole checkpoints.

@@ -47,7 +47,8 @@ internal sealed class Division(DesignSpace space)
             foreach (int[] pool in _pools)
             {
                 design = WithCores(design, pool, c => busyCores(c) * (c.Role == before.Workload.SubmitTo ? 1 : CatchUpReserve));
-                design = WithMemory(design, pool, container => sizes.Needed(before, container));
+                // Outcomes make do with what a node has left. Counting them would take memory from the nodes that set the limit.
+                design = WithMemory(design, pool, container => sizes.Needed(before, container, withOutcomes: false));
             }
         }
         return design;
