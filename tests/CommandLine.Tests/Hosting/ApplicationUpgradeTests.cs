@@ -30,10 +30,10 @@ public sealed class ApplicationUpgradeTests
 
     [Fact]
     [Trait("Suite", "promises")]
-    public Task A_network_of_the_previous_release_is_upgraded_and_then_keeps_records() => AddRecordsAsync("state: disk");
+    public Task A_network_of_the_previous_release_is_upgraded_and_then_keeps_records() => AddRecordsAsync("state: disk, nonces: any");
 
     [Theory]
-    [InlineData("state: memory")]
+    [InlineData("state: memory, nonces: any")]
     [InlineData("state: memory, nonces: ordered, checkpointInterval: 100ms")]
     public Task Records_can_be_added_to_accounts_in_memory_too(string storage) => AddRecordsAsync(storage);
 

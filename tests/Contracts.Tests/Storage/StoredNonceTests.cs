@@ -10,7 +10,7 @@ public sealed class StoredNonceTests
     private static readonly AccountSettings Accounts = new(1_300, 100) { HasNonces = true };
     private static readonly long[] Named = [0, 511, 512, 700, 1_299];
 
-    // Account 511 has used a nonce without paying, account 512 was only paid, and account 700 has no row.
+    // Account 511 has used a nonce without paying, account 512 was only paid, and account 700 has its initial row.
     private static readonly AccountValue[] Values =
         [new(90, new(7, 5)), new(100, new(0, 1)), new(111), new(100), new(99, new(ulong.MaxValue, ulong.MaxValue))];
 
@@ -24,7 +24,8 @@ public sealed class StoredNonceTests
 
     private void ConvertAll(Func<string, StateStoreSettings, IKeyValueDatabase> open)
     {
-        StateStoreSettings pages = new(), rows = pages with { AccountsOnDisk = Accounts }, whole = pages with { WholeAccounts = Accounts };
+        StateStoreSettings pages = new() { RowsAtStart = 1_000, RowSize = 60 };
+        StateStoreSettings rows = pages with { AccountsOnDisk = Accounts }, whole = pages with { WholeAccounts = Accounts };
         using var state = new StateInFolder(open, rows);
         int[] written = [4, 0, 2, 1];
         ulong hash = written.Aggregate(0UL, (sum, i) => sum + BalanceHash.Of(Accounts, Named[i], Values[i].Balance));

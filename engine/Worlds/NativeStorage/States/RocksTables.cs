@@ -98,15 +98,11 @@ internal sealed class RocksTables(string folder, nint database, StateStoreSettin
         {
             RocksLibrary.BeginTable(writer, path, out nint error);
             RocksLibrary.Check(error);
-            byte[] key = new byte[AccountKey.Size];
-            byte[] row = new byte[rows.RowSize];
-            for (long account = first; account < end; account++)
+            rows.Visit(first, end, (key, row) =>
             {
-                AccountKey.Write(key, 0, account);
-                AccountRow.Write(row, account, rows.Balance);
-                RocksLibrary.PutInTable(writer, key, (nuint)key.Length, row, (nuint)row.Length, out error);
-                RocksLibrary.Check(error);
-            }
+                RocksLibrary.PutInTable(writer, key, (nuint)key.Length, row, (nuint)row.Length, out nint failure);
+                RocksLibrary.Check(failure);
+            });
             RocksLibrary.FinishTable(writer, out error);
             RocksLibrary.Check(error);
         }
