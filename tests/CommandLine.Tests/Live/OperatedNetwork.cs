@@ -64,10 +64,12 @@ internal sealed class OperatedNetwork : IAsyncDisposable
         return plain.Experiment.Deployment.Containers;
     }
 
-    /// <summary>Writes a scenario without the defaults of this build, whose keys an earlier release may not know.</summary>
+    /// <summary>Writes a scenario without the defaults of this build, whose keys an earlier release may not know. The test's own
+    /// driver gets the nonces with which the previous release founds a ledger, as the command `drive` would.</summary>
     public IReadOnlyList<Container> WriteForAnyRelease(string file, string scenario)
     {
-        IReadOnlyList<Container> containers = Write(file, scenario);
+        IReadOnlyList<Container> containers = UpgradeTests.Obstacle is null && !scenario.Contains("nonces:", StringComparison.Ordinal)
+            ? Write(file, scenario, "storage.nonces=any") : Write(file, scenario);
         string addresses = AddressesOf(containers.SelectMany(c => c.Nodes));
         File.WriteAllText(_folder[file], $"{scenario}\nlive: {{ addresses: [{addresses}], secret: '{_folder[Secret]}' }}\n");
         return containers;

@@ -152,7 +152,7 @@ internal sealed class Subscription(NodeSettings settings, IClock clock, NodeLink
     /// <summary>Notes that the node received or applied something new.</summary>
     public void OnProgress() => _progressAt = clock.Now;
 
-    /// <summary>Handles a refusal by the parent, or by a leader of release 0.3, which serves nobody.</summary>
+    /// <summary>Handles a refusal by the parent, or by a validator that lacks the entries which an archive needs.</summary>
     public void OnRefused(NodeId from, StreamRefused refused)
     {
         if (from != settings.Parent)

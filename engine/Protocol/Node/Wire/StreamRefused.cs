@@ -4,7 +4,7 @@ using Aurigraph.Units;
 namespace Aurigraph.Node.Wire;
 
 /// <summary>An observer refuses or ends a subscription to the committed stream, because it no longer has the entries that its child needs.
-/// A validator of release 0.3 does so when it is the leader.</summary>
+/// A validator does so to an archive, so that it first asks the other validators for entries that this one lacks.</summary>
 public sealed class StreamRefused(Term term, NodeId leader) : NetworkMessage
 {
     /// <summary>The validator's term.</summary>

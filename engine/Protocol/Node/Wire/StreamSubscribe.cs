@@ -6,8 +6,7 @@ namespace Aurigraph.Node.Wire;
 /// <summary>A business or slim node subscribes to the committed stream of a validator or of its parent.</summary>
 public sealed class StreamSubscribe(LogIndex after, StreamContent content, ByteCount window) : NetworkMessage
 {
-    /// <summary>Asks a validator only for its applied index. A validator of release 0.3 takes it for a subscription beyond the end of
-    /// any log: it answers with its index too, and sends no entries.</summary>
+    /// <summary>Asks a validator only for its applied index. It has the form of a subscription beyond the end of any log.</summary>
     public static StreamSubscribe Question { get; } = new(new LogIndex(long.MaxValue / 2), StreamContent.Headers, ByteCount.Zero);
 
     /// <summary>Whether it is the <see cref="Question"/>.</summary>

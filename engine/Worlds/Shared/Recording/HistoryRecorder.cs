@@ -16,8 +16,13 @@ public sealed class HistoryRecorder
     // The committed entries that no archive stores: a leader's first entry, and changes of members.
     private readonly SortedSet<long> _empty = [];
 
+    // What validators still had when a snapshot made an archive skip it.
+    private readonly List<Span> _offered = [];
+
     /// <summary>Whether a validator has dropped entries that no archive had confirmed.</summary>
     public bool HasReachedReserve { get; private set; }
+
+    private IEnumerable<Holder> Validators => _holders.Where(h => h.Key.Role == NodeRole.Validator).Select(h => h.Value);
 
     /// <summary>Takes in an event of any node.</summary>
     public void On(NodeEvent nodeEvent)
@@ -33,7 +38,7 @@ public sealed class HistoryRecorder
                 OnCommitted(committed.Entries);
                 break;
             case SnapshotRestored { Node.Role: NodeRole.Slim } restored:
-                Of(restored.Node).Skip(Of(restored.Node).Reached, restored.State.Applied.Value);
+                OnSkipped(Of(restored.Node), restored.State.Applied.Value);
                 break;
             case Restarted { Node.Role: NodeRole.Slim } restarted:
                 Of(restarted.Node).Resume(restarted.State.Applied.Value);
@@ -48,14 +53,16 @@ public sealed class HistoryRecorder
     }
 
     /// <summary>What is lost so far; null if nothing is, or if the network has no archive and so keeps no history.</summary>
-    public LostHistory? Lost(ExperimentDefinition experiment)
+    /// <param name="experiment">The scenario.</param>
+    /// <param name="countsOffered">Whether entries count with which validators could have filled a gap when it arose.</param>
+    public LostHistory? Lost(ExperimentDefinition experiment, bool countsOffered = true)
     {
         NodeId[] archives = [.. experiment.Deployment.Containers.Where(DiskFootprint.Archives).SelectMany(c => c.Nodes)];
-        Holder[] validators = [.. _holders.Where(h => h.Key.Role == NodeRole.Validator).Select(h => h.Value)];
+        Holder[] validators = [.. Validators];
         if (archives.Length == 0 || validators.Length == 0)
             return null;
         List<Span> lost = [new(1, validators.Max(validator => validator.Begin))];
-        foreach (Span had in validators.Concat(archives.Select(Of)).SelectMany(holder => holder.Spans))
+        foreach (Span had in validators.Concat(archives.Select(Of)).SelectMany(h => h.Spans).Concat(countsOffered ? [] : _offered))
             lost = had.TakenFrom(lost);
         lost.RemoveAll(span => Count(span) == 0);
         return lost.Count == 0 ? null : new LostHistory(lost.Sum(Count), lost[0].First, lost[^1].Last, HasReachedReserve);
@@ -63,6 +70,13 @@ public sealed class HistoryRecorder
 
     private long Count(Span span) =>
         span.Last < span.First ? 0 : span.Last - span.First + 1 - _empty.GetViewBetween(span.First, span.Last).Count;
+
+    private void OnSkipped(Holder archive, long last)
+    {
+        _offered.AddRange(Validators.SelectMany(validator => validator.Spans)
+            .Select(had => new Span(Math.Max(had.First, archive.Reached + 1), Math.Min(had.Last, last))));
+        archive.Skip(archive.Reached, last);
+    }
 
     private void OnCommitted(IReadOnlyList<LogEntry> entries)
     {

@@ -11,9 +11,10 @@ namespace Aurigraph.Simulation.Ledgers;
 /// if a fault has destroyed data.</summary>
 internal static class HistoryAudit
 {
-    /// <summary>Compares what the nodes say they have with what was committed. Returns the violation, if any.</summary>
-    public static string? Violation(SimulatedWorld world) =>
-        !HasExcuse(world) && world.Recorder.History.Lost(world.Experiment) is { } lost
+    /// <summary>Compares what the nodes say they have with what was committed. Returns the violation, if any. A retention may pass a gap
+    /// before the archive has filled it. Its entries are then older than the retention, so the archive rightly does without them.</summary>
+    public static string? Violation(SimulatedWorld world) => !HasExcuse(world)
+        && world.Recorder.History.Lost(world.Experiment, countsOffered: world.Experiment.Storage.Retention is null) is { } lost
             ? $"{ArchiveAudit.Property}: entries {lost.First} to {lost.Last} are in no archive and on no validator, without a reason"
             : null;
 

@@ -68,10 +68,8 @@ public static class NetworkTerms
         ReadOnlyMemory<byte> here, ReadOnlyMemory<byte> there, string applicationHere = "", string applicationThere = "")
     {
         ReadOnlySpan<byte> termThere = there.Span[PlaceOf(ApplicationTerm)];
-        // Release 0.4.0 does not tell its application, but its term is not empty.
-        bool isUntold = applicationThere.Length == 0 && termThere.ContainsAnyExcept((byte)0);
         if (applicationHere != applicationThere && !termThere.SequenceEqual(here.Span[PlaceOf(ApplicationTerm)]))
-            return $"runs {(isUntold ? "another application or version" : LedgerSettings.Describe(applicationThere))}, but this side "
+            return $"runs {LedgerSettings.Describe(applicationThere)}, but this side "
                 + $"runs {LedgerSettings.Describe(applicationHere)}: start both with the same program and the same `application`";
         if (NoncesIn(here.Span) != NoncesIn(there.Span))
             return $"has `storage.nonces: {(NoncesIn(there.Span) == NonceRule.Any ? "any" : "ordered")}`, but this side has the other "
