@@ -14,5 +14,6 @@ public sealed record LostHistory(long Entries, long First, long Last, bool Reach
     /// <summary>What is lost and why, as a clause.</summary>
     public string Clause => $"no archive and no validator has {NumberFormat.Plural(Entries, "committed entry", "committed entries")} "
         + $"({First} to {Last}), because "
-        + (ReachedReserve ? "the validators' disks were down to their reserves before an archive had them" : "their disks were lost");
+        + (ReachedReserve ? "the validators' disks were down to their reserves before an archive had them"
+            : "disks were lost, or a retention has passed a gap before it was filled");
 }

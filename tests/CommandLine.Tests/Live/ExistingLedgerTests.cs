@@ -16,21 +16,26 @@ public sealed class ExistingLedgerTests
     private static readonly NodeId Business = NodeId.Business(1);
     private static readonly string[] Validators = ["validator-1", "validator-2", "validator-3"];
 
-    [Fact]
-    public async Task A_new_ledger_skips_a_transfer_that_comes_again_after_many_others_and_a_restart()
+    [Theory]
+    [InlineData("storage.state=disk")]
+    [InlineData("storage.state=memory")]
+    public async Task A_new_ledger_skips_a_transfer_that_comes_again_after_many_others_and_a_restart(string state)
     {
+        string[] all = [.. Validators, "business-1", "--set", state];
         await using var nodes = RunningNodes.Of(Scenario, 5);
         var transfer = new { fromAddress = 7, toAddress = 8, amount = 90, nonce = ulong.MaxValue };
-        using (CommandProcess all = Start(nodes, [.. Validators, "business-1"]))
+        using (CommandProcess first = Start(nodes, all))
         {
             await UntilReadyAsync(nodes);
             await nodes.FinalStatusAsync(Business, transfer);
-            Assert.InRange(await DriveAsync(nodes, "workload.stages=[{ rate: 3K/s, for: rest }]"), 8_193, long.MaxValue);
-            await all.SignalAsync("TERM");
-            (await all.EndAsync()).Exits(0);
+            Assert.InRange(await DriveAsync(nodes, state, "workload.stages=[{ rate: 3K/s, for: rest }]"), 8_193, long.MaxValue);
+            await first.SignalAsync("TERM");
+            (await first.EndAsync()).Exits(0);
         }
+        using (CommandProcess check = Start(nodes, [.. all, "--verify"]))
+            (await check.EndAsync()).Exits(0);
 
-        using CommandProcess again = Start(nodes, [.. Validators, "business-1"]);
+        using CommandProcess again = Start(nodes, all);
         await UntilReadyAsync(nodes);
         string path = $"/api/v11/transactions/{(await nodes.FinalStatusAsync(Business, transfer))["id"]}";
         await nodes.UntilAsync(async () => (await nodes.GetAsync(Business, path))["outcome"] is not null, "the copy has an outcome");
@@ -70,10 +75,11 @@ public sealed class ExistingLedgerTests
     private static CommandProcess Start(RunningNodes nodes, string[] ids, string? data = null) => CommandProcess.Start(nodes.Data,
         ["node", "--config", Scenario, "--set", $"live.basePort={nodes.Experiment.Live.BasePort}", "--data", data ?? ".", "--id", .. ids]);
 
-    private static async Task<long> DriveAsync(RunningNodes nodes, string setting)
+    private static async Task<long> DriveAsync(RunningNodes nodes, params string[] settings)
     {
         string target = $"127.0.0.1:{nodes.Addresses.Peers(Business).Port}";
-        CommandOutcome drive = await CommandProcess.RunAsync(nodes.Data, "drive", Scenario, "--target", target, "--set", setting, "--json");
+        CommandOutcome drive = await CommandProcess.RunAsync(
+            nodes.Data, ["drive", Scenario, "--target", target, "--json", .. settings.SelectMany(one => (string[])["--set", one])]);
         return (long)JsonNode.Parse(drive.Exits(0).Output)!["acknowledged"]!;
     }
 

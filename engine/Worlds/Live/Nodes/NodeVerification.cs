@@ -13,5 +13,5 @@ public static class NodeVerification
     public static FolderVerdict Run(ExperimentDefinition experiment, NodeId node, string folder) => FolderVerification.Run(
         folder, NodeStorageSettings.Of(experiment.Live.Cluster, node, experiment.Deployment.ContainerOf(node), experiment.Storage)
             with { Ledger = FolderSettings.Of(experiment) },
-        LedgerSetup.AccountsOf(experiment) with { HasNonces = false });
+        LedgerSetup.AccountsOf(experiment));
 }
