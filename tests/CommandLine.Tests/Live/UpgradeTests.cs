@@ -198,7 +198,7 @@ public sealed class UpgradeTests(ITestOutputHelper output)
     {
         output.WriteLine($"The upgrade starts from {OldProgram ?? "this build: AURIGRAPH_OLD_PROGRAM is not set"}.");
         IReadOnlyList<Container> all = network.WriteForAnyRelease("mix.yaml", WithCallsAndSnappy());
-        network.Write("transfers.yaml", WithArchive(Scenario));
+        network.WriteForAnyRelease("transfers.yaml", WithArchive(Scenario));
         foreach (Container container in all)
             network.Start(container, "mix.yaml", OldProgram);
         await network.UntilReadyAsync(all);
