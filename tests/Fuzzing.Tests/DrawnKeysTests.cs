@@ -38,7 +38,7 @@ public sealed partial class DrawnKeysTests
         ("It says where a node is, or whom it trusts. A run chooses its own, and a simulation has no use for it.",
             ["deployment.hosts[].address", "live.cluster", "live.listen", "live.basePort", "live.addresses", "live.certificates",
                 "live.secret", "live.token", "live.accountSecret", "live.access"]),
-        ("It chooses between protocol versions, and this release speaks only one.", ["live.protocolVersion", "faults[].upgrade"]),
+        ("It chooses between protocol versions, and this release speaks only one.", ["live.protocolVersion", "faults[](crash).upgrade"]),
         ("It needs another server, or a client of another protocol.", ["live.postgres", "live.redis", "live.jaeger", "live.grpcPort",
             "live.maxStreamAge"]),
         ("It makes a scale model, which hides what happens at full size.", ["live.slowdown", "live.coreShare"]),
