@@ -10,16 +10,19 @@ namespace Aurigraph.CommandLine.Tests.Live;
 [Collection(LiveCollection.Name)]
 public sealed class KilledNodesTests
 {
+    /// <summary>The first kill comes late, because new processes on a slow machine need seconds to acknowledge anything.</summary>
+    private static readonly string Scenario = LiveScenario.Text.Replace("warmup: 1s", "warmup: 11s", StringComparison.Ordinal);
+
     [Fact]
     public async Task Killed_processes_recover_everything_that_was_acknowledged()
     {
         string faults = """
 
             faults:
-              - { at: 1500ms, crash: leader, restartAfter: 500ms }
-              - { at: 3s, crash: business-1, restartAfter: 500ms }
+              - { at: 11500ms, crash: leader, restartAfter: 500ms }
+              - { at: 13s, crash: business-1, restartAfter: 500ms }
             """;
-        using var folder = ScenarioFolder.With("live.yaml", LiveScenario.Text + faults);
+        using var folder = ScenarioFolder.With("live.yaml", Scenario + faults);
         (await folder.RunAsProcessAsync("run", "live.yaml", "--live")).Exits(0);
         JsonElement summary = LiveScenario.Summary(folder);
         LiveScenario.AllIsThere(summary);
@@ -34,9 +37,9 @@ public sealed class KilledNodesTests
     public async Task Nodes_killed_at_the_same_time_recover_and_continue(string mode, string killed)
     {
         string faults = string.Join('\n',
-            killed.Split(' ').Select((node, i) => $"  - {{ at: 1700ms, crash: {node}, restartAfter: {300 + (i * 100)}ms }}"));
+            killed.Split(' ').Select((node, i) => $"  - {{ at: 11700ms, crash: {node}, restartAfter: {300 + (i * 100)}ms }}"));
         using var folder = ScenarioFolder.With("live.yaml",
-            $"{LiveScenario.Text}\nfaults:\n{faults}\n".Replace("duration: 4s", "duration: 6s", StringComparison.Ordinal));
+            $"{Scenario}\nfaults:\n{faults}\n".Replace("duration: 4s", "duration: 6s", StringComparison.Ordinal));
         (await folder.RunAsProcessAsync("run", "live.yaml", "--live", "--set", $"consensus.dissemination={mode}")).Exits(0);
         JsonElement summary = LiveScenario.Summary(folder);
         LiveScenario.AllIsThere(summary);

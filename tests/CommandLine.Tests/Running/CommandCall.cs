@@ -4,8 +4,9 @@ namespace Aurigraph.CommandLine.Tests.Running;
 /// separate process, for signals, child nodes or another seed of string hashes, use <see cref="CommandProcess"/>.</summary>
 internal static class CommandCall
 {
-    // The longest call needs 20 s of an idle core, and may get a tenth of one while others build.
-    private static readonly TimeSpan Deadline = TimeSpan.FromMinutes(8);
+    // After this time a call counts as stuck. The longest is the study of the four options, which needs five minutes of a fast core, and
+    // shares the machine with other studies.
+    private static readonly TimeSpan Deadline = TimeSpan.FromMinutes(30);
 
     /// <summary>One call at a time, because the current folder belongs to the whole process.</summary>
     private static readonly SemaphoreSlim Turn = new(1, 1);
