@@ -47,6 +47,7 @@ public sealed class CampaignTests
     [InlineData("clients-wait-for-their-gateway")] // The run must not close while a ready node is still out.
     [InlineData("damage-found-by-a-peers-request")]
     [InlineData("first-batch-on-a-shared-disk")] // It takes longer than an election timeout.
+    [InlineData("only-the-leader-has-an-entry")] // The archive must try it before it takes a snapshot.
     [InlineData("burst-beyond-the-retained-entries")] // A business node rightly gets a snapshot.
     [Trait("Category", "slow")]
     [Trait("Suite", "promises")]

@@ -15,6 +15,7 @@ internal sealed class Subscription(NodeSettings settings, IClock clock, NodeLink
     private readonly Duration _silence = Duration.FromMilliseconds(1500) * settings.Slowdown;
     private readonly Duration _standstill = Duration.FromMilliseconds(6000) * settings.Slowdown;
     private readonly PublisherChoice _choice = new(settings);
+    private readonly EntrySearch _search = new(settings.Validators);
 
     private bool _followsParent = !settings.Parent.IsNone;
     private bool _trustsParent = !settings.Parent.IsNone;
@@ -138,14 +139,15 @@ internal sealed class Subscription(NodeSettings settings, IClock clock, NodeLink
     }
 
     /// <summary>The publisher sends a snapshot. Returns false if the node goes back to its last one instead, which has the
-    /// entries.</summary>
+    /// entries, or if it is an archive and turns to a validator that may have them.</summary>
     public bool AcceptsSnapshot()
     {
         _choice.Excuse();
-        if (_wayBack.IsNone || Received > _subscribedAfter)
+        NodeId other = _wayBack.IsNone || Received > _subscribedAfter ? _search.InsteadOfSnapshot(Publisher, Received) : _wayBack;
+        if (other.IsNone)
             return true;
         _choice.OnUseless(Publisher, clock.Now);
-        ChangeTo(_wayBack);
+        ChangeTo(other);
         return false;
     }
 
@@ -156,9 +158,14 @@ internal sealed class Subscription(NodeSettings settings, IClock clock, NodeLink
     public void OnRefused(NodeId from, StreamRefused refused)
     {
         if (from != settings.Parent)
+        {
+            _search.OnRefused(from, Received);
             OnLeader(refused.Term, refused.Leader);
+        }
         else if (from == Publisher)
+        {
             _refusedAt = Reported;
+        }
         if (from == Publisher)
             MoveOn();
     }
@@ -298,6 +305,7 @@ internal sealed class Subscription(NodeSettings settings, IClock clock, NodeLink
         _presumedDead = _presumedDead.Publisher == publisher ? default : _presumedDead;
         (Reported, _subscribedAfter, _reportedBefore, _returnsAt, _gapAfter) = (Received, Received, null, null, null);
         _choice.Excuse();
+        _search.OnSubscribed(publisher, Received);
         Request(publisher, settings.Follow);
     }
 
