@@ -6,13 +6,13 @@ namespace Aurigraph.CommandLine.Execution;
 /// <summary>Derives the exit code from the result of a run. Pure.</summary>
 internal static class Judgement
 {
-    /// <summary>Returns the exit code. A safety violation takes precedence over a lost host, that over a cancellation, and a
-    /// cancellation over a failed threshold.</summary>
+    /// <summary>Returns the exit code. A safety violation takes precedence over a lost host or lost history, those over a
+    /// cancellation, and a cancellation over a failed threshold.</summary>
     public static int Of(RunResult result)
     {
         if (result.Safety.Violations.Count > 0)
             return ExitCode.Violation;
-        if (result.Cluster.Any(h => h.LostAtMs is not null))
+        if (result.Cluster.Any(h => h.LostAtMs is not null) || result.LostHistory is not null)
             return ExitCode.Failed;
         return result.Partial ? ExitCode.Cancelled : ThresholdEvaluator.ExitCode(result);
     }

@@ -13,6 +13,10 @@ public class JudgementTests
     public void A_complete_run_without_failed_thresholds_exits_0() => Assert.Equal(0, Judgement.Of(SmallRun.Run.Result));
 
     [Fact]
+    public void A_run_that_loses_history_exits_3() =>
+        Assert.Equal(3, Judgement.Of(SmallRun.Run.Result with { LostHistory = new LostHistory(90, 11, 100, ReachedReserve: true) }));
+
+    [Fact]
     public void A_failed_or_undecided_threshold_exits_3()
     {
         Assert.Equal(3, Judgement.Of(SmallRun.Run.Result with { Thresholds = [Failed] }));
