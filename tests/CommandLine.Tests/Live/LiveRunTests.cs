@@ -30,6 +30,18 @@ public sealed class LiveRunTests
     }
 
     [Fact]
+    public async Task The_scenario_of_a_closed_rollout_runs_on_this_machine()
+    {
+        using var folder = ScenarioFolder.With("live.yaml", LiveScenario.Text);
+        (await folder.RunAsync("rollout", "live.yaml", "--set", "live.access=closed")).Exits(0);
+
+        (await CommandProcess.RunAsync(folder["results/live-rollout"], "run", "scenario.yaml", "--live", "--out", folder["results"]))
+            .Exits(0);
+
+        LiveScenario.AllIsThere(LiveScenario.Summary(folder));
+    }
+
+    [Fact]
     public async Task A_node_process_tells_the_blocks_of_accounts_from_those_of_indexes_and_filters()
     {
         using var folder = ScenarioFolder.With("live.yaml", LiveScenario.Text);

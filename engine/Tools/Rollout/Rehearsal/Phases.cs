@@ -3,6 +3,7 @@ using Aurigraph.Live.Network;
 using Aurigraph.Measurement;
 using Aurigraph.Rollout.Hosts;
 using Aurigraph.Rollout.Monitoring;
+using Aurigraph.Rollout.Replacing;
 using Aurigraph.Runs;
 using Aurigraph.Scenarios;
 using Aurigraph.Units;
@@ -45,9 +46,11 @@ public static class Phases
         DirectoryInfo scratch = Directory.CreateTempSubdirectory("aurigraph-rehearsal-");
         try
         {
-            IReadOnlyList<RolloutFile> files = RolloutFiles.Of(
-                scenario.Experiment, scenario.Reading.ResolvedYaml, ClusterSecret.Draw());
             string folder = Path.Combine(scratch.FullName, "rollout");
+            ExperimentDefinition stated = scenario.Experiment;
+            LiveSettings live = stated.Live with { Access = EarlierRollout.Of(stated, folder).AccessFor(stated) };
+            IReadOnlyList<RolloutFile> files =
+                RolloutFiles.Of(stated with { Live = live }, scenario.Reading.ResolvedYaml, ClusterSecret.Draw());
             RolloutFolder.Write(folder, files);
             int same = files.Count(f => File.ReadAllText(Path.Combine(folder, f.Path)) == f.Content);
             return new StepFindings($"{files.Count} files, {NumberFormat.Bytes(files.Sum(f => (double)f.Content.Length))}")

@@ -149,12 +149,19 @@ public static class LiveSession
         return request.Scenario.Diagnosed(ResultCompletion.Complete(measured with { Warnings = [.. warnings] }, request.Experiment));
     }
 
+    /// <summary>Whether nodes find each other by the names of their containers, as in the scenario of a rollout. Only its container
+    /// engine knows those names.</summary>
+    private static bool NamesContainers(ExperimentDefinition experiment) => experiment.Live.Addresses.Values.Any(
+        address => experiment.Deployment.Containers.Any(container => container.Id == address.Host));
+
     /// <summary>Sets free ports, unless the scenario has its own live settings. Draws a secret for the run, unless the scenario has one or
     /// certificates: other users of this machine can connect to its ports.</summary>
     private static ScenarioReading WithConnections(LoadedScenario scenario, int nodes, string secretFile)
     {
         var changes = new List<string>();
-        if (scenario.Reading.LeavesPortsOpen)
+        if (NamesContainers(scenario.Experiment))
+            changes.AddRange(["live.addresses=[]", "live.listen=127.0.0.1"]);
+        if (scenario.Reading.LeavesPortsOpen || NamesContainers(scenario.Experiment))
         {
             int port = FreePorts.Find(nodes * LiveSettings.PortsPerNode)
                 ?? throw new LiveRunException($"{nodes * LiveSettings.PortsPerNode} consecutive free ports were not found; " +
