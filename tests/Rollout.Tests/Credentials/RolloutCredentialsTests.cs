@@ -182,6 +182,16 @@ public sealed class RolloutCredentialsTests : IDisposable
         Refused(Far, "Restore accounts.secret");
     }
 
+    [Fact]
+    public void A_closed_network_gets_another_token_only_on_request()
+    {
+        string first = Roll(Far).Files["token"];
+        File.Delete(In("token"));
+
+        Refused(Far, "token is missing. Restore it");
+        Assert.NotEqual(first, Roll(Far, generate: true).Files["token"], StringComparer.Ordinal);
+    }
+
     [Requires("openssl")]
     public async Task The_command_in_the_guide_prints_the_key_that_nodes_derive()
     {

@@ -64,11 +64,16 @@ public sealed class RolloutCredentials
         var earlier = EarlierRollout.Of(experiment, folder);
         LiveSettings live = experiment.Live with { Access = earlier.AccessFor(experiment) };
         RolloutCredentials made = new(folder, live.Access);
+        // A new token would lock out all clients of a closed network.
+        bool hasLostToken = !generate && live.NeedsCredentials && earlier.Value("live", "token") == TokenPath;
         generate |= live.NeedsCredentials;
         if (made.Own(live.Token, TokenPath) is { } token)
             made.SetToken(Copied + TokenPath, ReadToken(token, "live.token", NameOwn));
         else if (made.Earlier(TokenPath) is { } kept)
             made.SetToken(TokenPath, ReadToken(kept, "the token of the earlier rollout", Restore));
+        else if (hasLostToken)
+            throw new RolloutException($"{Path.Combine(folder, TokenPath)} is missing. Restore it; every host with nodes has a copy. "
+                + "Or add --secure to draw a new token, which all clients will need.");
         else if (generate)
             made.SetToken(TokenPath, ServicePasswords.Draw());
         if (live.Certificates is { } files && made.Own(files.Certificate, Generated.Certificate) is { } certificate)
