@@ -70,6 +70,19 @@ public sealed class EmptyLedgerTests : IDisposable
         Assert.Equal(records == 0, scenario.Contains("records: { existing: 0", StringComparison.Ordinal));
     }
 
+    [Fact]
+    public async Task A_new_rollout_sets_up_no_made_up_records_unless_its_scenario_asks_for_them()
+    {
+        string stated = await File.ReadAllTextAsync(_folder["empty.yaml"]);
+        await File.WriteAllTextAsync(_folder["silent.yaml"], stated.Replace(" records: { existing: 0 },", "", StringComparison.Ordinal));
+
+        await TextOfAsync(new Shelves(), "rollout silent.yaml --out out");
+
+        Assert.DoesNotContain("existing", await File.ReadAllTextAsync(_folder["silent.yaml"]), StringComparison.Ordinal);
+        Assert.Contains("records: { existing: 0", await File.ReadAllTextAsync(_folder["out/empty-rollout/scenario.yaml"]),
+            StringComparison.Ordinal);
+    }
+
     /// <summary>What a command that succeeds prints, as one line.</summary>
     private async Task<string> TextOfAsync(IApplication application, string command)
     {

@@ -233,7 +233,7 @@ public sealed class ClosedRolloutTests(ITestOutputHelper output) : IDisposable
         return experiment with { Live = experiment.Live with { AccountSecret = secret } };
     }
 
-    /// <summary>The body of a request with a signed transfer. Its nonce is above those of the drivers, and its payer is new.</summary>
+    /// <summary>The body of a request with a signed transfer. Its nonce is above any driver's, and its payer is new.</summary>
     private string BodyOf(ExperimentDefinition experiment, out ulong nonce)
     {
         using AccountKeys keys = AccountKeys.Of(experiment)!;

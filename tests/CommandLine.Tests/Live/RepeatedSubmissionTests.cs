@@ -22,7 +22,7 @@ public sealed class RepeatedSubmissionTests(ITestOutputHelper output) : IDisposa
         deployment: { containers: [ { role: validator, count: 3, cores: 2, memory: 1GB }, { role: business, count: 2, cores: 2, memory: 1GB } ] }
         consensus: { electionTimeout: 1500ms, heartbeat: 200ms }
         crypto: { scheme: none }
-        storage: { cache: 16MB, writeBuffer: 8MB, dataSize: 1MB }
+        storage: { cache: 16MB, writeBuffer: 8MB, dataSize: 1MB, nonces: NONCES }
         runtime: { base: 50MB }
         node: { threads: 16 }
         workload: { accounts: { count: 1K, skew: none }, stages: [ { rate: 1/s, for: rest } ] }
@@ -35,7 +35,7 @@ public sealed class RepeatedSubmissionTests(ITestOutputHelper output) : IDisposa
     private static readonly NodeId[] Origins = [NodeId.Business(1), NodeId.Business(2)];
     private static readonly NodeId Witness = NodeId.Validator(1);
 
-    private readonly ScenarioFolder _folder = ScenarioFolder.With("live.yaml", Scenario);
+    private readonly ScenarioFolder _folder = new();
     private readonly HttpClient _client = new(new SocketsHttpHandler { PooledConnectionLifetime = TimeSpan.Zero });
     private ulong _nonce;
 
@@ -45,11 +45,14 @@ public sealed class RepeatedSubmissionTests(ITestOutputHelper output) : IDisposa
         _folder.Dispose();
     }
 
-    [Fact]
-    public async Task Repeated_submissions_take_effect_once()
+    [Theory]
+    [InlineData("ordered")]
+    [InlineData("any")]
+    public async Task Repeated_submissions_take_effect_once(string nonces)
     {
         int rounds = Setting("AURIGRAPH_REPEAT_ROUNDS", 2);
         SeededGenerator draws = new SeededGenerator((ulong)Setting("AURIGRAPH_REPEAT_SEED", 1)).Derive("repeats");
+        await File.WriteAllTextAsync(_folder["live.yaml"], Scenario.Replace("NONCES", nonces, StringComparison.Ordinal));
         await using RunningNodes nodes = await RunningNodes.StartAsync(_folder["live.yaml"], 5);
         for (int round = 1; round <= rounds; round++)
         {
@@ -66,8 +69,9 @@ public sealed class RepeatedSubmissionTests(ITestOutputHelper output) : IDisposa
             await SendAllAsync(nodes, first, [.. Origins]);
             int due = round * (Transfers + 1);
             // Later transfers are ordered later: once this one is applied, all earlier ones are too.
+            _nonce++;
             foreach (NodeId origin in Origins)
-                Assert.Equal(HttpStatusCode.Accepted, await SendAsync(nodes, origin, ulong.MaxValue - (ulong)round));
+                Assert.Equal(HttpStatusCode.Accepted, await SendAsync(nodes, origin, _nonce));
             await nodes.UntilAsync(async () => await nodes.SumAsync(Applied, Witness) >= due && await IsSettledAsync(nodes),
                 $"{due} transfers are applied and nothing is under way");
             double applied = await nodes.SumAsync(Applied, Witness);

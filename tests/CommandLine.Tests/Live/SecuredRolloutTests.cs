@@ -51,7 +51,7 @@ public sealed class SecuredRolloutTests
         try
         {
             await UntilAsync(client, new Uri("/q/health/live", UriKind.Relative), "UP", () => "the gateway answers");
-            object transfer = new { fromAddress = 7, toAddress = 8, amount = 90 };
+            object transfer = new { fromAddress = 7, toAddress = 8, amount = 90, nonce = 1 };
             using HttpResponseMessage refused = await client.PostAsJsonAsync("transactions", transfer);
             client.DefaultRequestHeaders.Authorization = new("Bearer", (await File.ReadAllTextAsync($"{root}/token")).Trim());
             using HttpResponseMessage admitted = await client.PostAsJsonAsync("transactions", transfer);

@@ -22,8 +22,8 @@ public sealed class GrpcNetworkTests
         await using RunningNodes nodes = await SmallNetwork.StartAsync($"live.grpcPort={port}");
         using GrpcClient first = new(port), second = new(port + 1);
 
-        Transaction deployed =
-            await first.Calls.SubmitAsync(new() { Deployment = new() { FromAddress = 0, Code = ByteString.CopyFromUtf8("abc") } });
+        Transaction deployed = await first.Calls.SubmitAsync(
+            new() { Deployment = new() { FromAddress = 0, Code = ByteString.CopyFromUtf8("abc"), Nonce = 1 } });
         using AsyncDuplexStreamingCall<SubmitRequest, SubmitResult> stream = second.Calls.SubmitStream(deadline: GrpcClient.Deadline);
         Task<List<SubmitResult>> reading = stream.ResponseStream.ReadAllAsync().ToListAsync().AsTask();
         for (ulong nonce = 0; nonce < Count; nonce++)

@@ -27,7 +27,7 @@ public sealed class TracingTests
         await using RunningNodes nodes = await SmallNetwork.StartAsync($"live.jaeger.at={jaeger.Address}");
         DateTimeOffset before = DateTimeOffset.UtcNow;
 
-        JsonNode status = await nodes.FinalStatusAsync(Origin, new { fromAddress = 7, toAddress = 8, amount = 1 });
+        JsonNode status = await nodes.FinalStatusAsync(Origin, new { fromAddress = 7, toAddress = 8, amount = 1, nonce = 1 });
 
         string[] expected =
         [
