@@ -67,6 +67,8 @@ internal static class RolloutGuide
         docker compose down                      # keeps the data; -v deletes it
         ```
 
+        **Use `drive` only on a ledger that you will throw away.** It spends from the accounts, and raises their nonces.
+
         | address on the host | what answers |
         | --- | --- |
         | {{Gateway(experiment)}} | business nodes over HTTP, by round robin |
@@ -78,6 +80,7 @@ internal static class RolloutGuide
         | 127.0.0.1:D | one admitting node for `{{ProgramName.Text}} drive`; D is its `driverPort` there |{{grpc}}
 
         All ports are published on loopback only.
+
 
         """).ReplaceLineEndings("\n"));
 
@@ -99,6 +102,7 @@ internal static class RolloutGuide
         | grafana/ | the data source and a dashboard: throughput, finality, CPU, memory, leaders, network and disks |
         | haproxy/haproxy.cfg | spreads clients over the nodes that are ready |
         | {{RolloutManifest.Path}} | nodes, ports and files, for tools |
+
 
         """.ReplaceLineEndings("\n"));
     }
@@ -166,8 +170,7 @@ internal static class RolloutGuide
         foreach (string warning in RolloutWarnings.Of(experiment))
             text.Append("- ").Append(QuotedText.Markdown(warning)).Append('\n');
         text.Append($"- The containers generate no load. `{ProgramName.Text} drive` sends it and measures finality by its own clock. ")
-            .Append("The finality that nodes report (`aurigraph_finality_seconds`) is right only if they share the driver's clock, ")
-            .Append("as on this machine.\n");
+            .Append("The finality that nodes report (`aurigraph_finality_seconds`) counts from the arrival of a transaction.\n");
     }
 
     /// <summary>All admitting nodes as targets for a driver, which sends the whole load to those that it is given.</summary>

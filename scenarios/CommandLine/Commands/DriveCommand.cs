@@ -117,7 +117,8 @@ internal static class DriveCommand
         {
             return Terminal.Refuse($"aurigraph-sim: --target: {problem.Message}. " +
                 $"Start a node of this scenario there with `{ProgramName.Text} node`, or correct the address. " +
-                "The port for drivers is the second of the node's three.");
+                "The port for drivers is the second of the node's three. " +
+                "For the nodes of a rollout, run this command in its folder with its scenario.yaml, which names their credentials.");
         }
         catch (Exception problem) when (problem is ReportFolderException or CertificateException or ClusterSecretException)
         {

@@ -14,7 +14,7 @@ internal static class ServiceKeys
         DefaultNote = "none: TLS is used with `authority`, and beyond loopback with `live.access: closed`",
     };
     public static readonly Key<string> Authority = new("authority", TextShape.File,
-        "Certificate of the authority that signed the server's certificate (PEM).") { DefaultNote = "none: those of the system" };
+        "Certificate of the authority that signed the server's certificate (PEM).") { DefaultNote = "none: the system's authorities" };
     public static readonly Key<string> Database = new("database", TextShape.Words,
         "Name of the database. It must exist; the node creates its tables.") { Default = "aurigraph" };
     public static readonly Key<string> User = new("user", TextShape.Words, "Name of the user.") { Default = "aurigraph" };

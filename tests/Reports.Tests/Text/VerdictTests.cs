@@ -42,7 +42,8 @@ public class VerdictTests
     {
         var verdict = Verdict.Of(Quiet with { LostHistory = new LostHistory(90, 11, 100, ReachedReserve: true) }, Plain);
 
-        Assert.Contains("History was lost: no archive and no validator has 90 committed entries", verdict.Sentence, StringComparison.Ordinal);
+        Assert.Contains("History was lost: no archive and no validator has 90 committed entries", verdict.Sentence,
+            StringComparison.Ordinal);
         Assert.DoesNotContain("lost nothing", verdict.Sentence, StringComparison.Ordinal);
         Assert.False(verdict.Holds);
     }

@@ -157,7 +157,7 @@ public sealed class NetworkAgreement : IChore
     private bool IsUnused() => _ports.Log.DiskGeneration.Founders switch
     {
         null => true,
-        // The oldest folders name no founders, and nor do those of a simulated network that exists from the start.
+        // No founders are named in the oldest folders, or in a simulated network that exists from the start.
         [] => false,
         _ => _ports.Log.Recover().State is null,
     };

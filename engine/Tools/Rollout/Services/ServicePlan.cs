@@ -50,7 +50,7 @@ internal sealed class ServicePlan
     /// <summary>Name of the user who owns it.</summary>
     public string User { get; }
 
-    /// <summary>The authorities of all servers that nodes verify, unless they do so by those of their system.</summary>
+    /// <summary>The authorities of all servers that nodes verify, unless they use the system's authorities.</summary>
     public IReadOnlyList<AuthorityFile> Authorities { get; }
 
     /// <summary>The credentials of all nodes and servers.</summary>

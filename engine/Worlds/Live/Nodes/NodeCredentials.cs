@@ -59,7 +59,8 @@ internal sealed class NodeCredentials : IDisposable
         }
         catch (Exception failure) when (failure is IOException or UnauthorizedAccessException)
         {
-            throw new ClusterSecretException($"Cannot read the token for HTTP clients: {failure.Message}; {expected}", failure);
+            throw new ClusterSecretException(
+                $"Cannot read the token for HTTP clients: {failure.Message} Give all nodes the same file as `live.token`.", failure);
         }
     }
 

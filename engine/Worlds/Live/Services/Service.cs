@@ -39,7 +39,7 @@ internal sealed record Service(string Name, string Product, NodeAddress Address)
     public string IsUnverified(string cause) => Says($"cannot be verified ({cause.TrimEnd('.')}); give it TLS with a certificate for "
         + $"{Address.Host} and name its authority as `live.{Name}.authority`, or set `live.{Name}.tls: false`");
 
-    /// <summary>Makes a client of TLS trust only the authorities in a file. Without a file, it keeps those of the system.</summary>
+    /// <summary>Makes a client of TLS trust only the authorities in a file. Without a file, it trusts what the system does.</summary>
     /// <exception cref="ServiceException">The file cannot be read, or holds no certificate.</exception>
     public SslClientAuthenticationOptions Trusting(string? path, SslClientAuthenticationOptions options)
     {

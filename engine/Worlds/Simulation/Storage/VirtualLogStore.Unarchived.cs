@@ -11,7 +11,7 @@ using Aurigraph.Units;
 namespace Aurigraph.Simulation.Storage;
 
 /// <content>Keeps compacted entries for archives. They take room, and reading them loads the disk. Not modelled: the writes of their index,
-/// which are small beside those of the log.</content>
+/// which are small beside the log's.</content>
 internal sealed partial class VirtualLogStore : IUnarchivedLog
 {
     private readonly List<LogEntry> _unarchived = [];
