@@ -28,7 +28,8 @@ internal static class HostGuide
 
         ```
         bash start.sh compose        # or: sudo bash start.sh systemd. Waits up to {HostScripts.WaitSeconds} s until the nodes are live
-        {ProgramName.Text} drive scenario.yaml --for 30s --target {targets}   # only on a ledger for tests
+        # Only on a ledger that you will throw away:
+        {ProgramName.Text} drive scenario.yaml --for 30s --target {targets}
         bash stop.sh compose         # or: sudo bash stop.sh systemd. Keeps the data
         ```
 
