@@ -116,8 +116,9 @@ internal sealed class HistoryKeeper
         long entries = IsEmpty ? 0 : Math.Max(0, _last - LogIndex.Max(_first.Previous, _confirmed));
         var kept = new UnarchivedKept(
             _self, IsEmpty ? LogIndex.Zero : _first, entries, _store.Extent.Bytes, IsEmpty ? 0 : Math.Max(0, RoomBytes), dropped);
-        // The room changes with every write to the disk.
-        if (dropped > 0 || kept.IsShortOfRoom != _reported.IsShortOfRoom || kept with { RoomBytes = _reported.RoomBytes } != _reported)
+        // The room changes with every write to the disk. That none is left must be said before the drop, which a crash may follow.
+        bool hasOtherRoom = kept.IsShortOfRoom != _reported.IsShortOfRoom || (kept.RoomBytes == 0) != (_reported.RoomBytes == 0);
+        if (dropped > 0 || hasOtherRoom || kept with { RoomBytes = _reported.RoomBytes } != _reported)
             _ports.Probe.On(kept);
         _reported = kept with { Dropped = 0 };
     }

@@ -19,7 +19,8 @@ public sealed class HistoryRecorder
     // What validators still had when a snapshot made an archive skip it.
     private readonly List<Span> _offered = [];
 
-    /// <summary>Whether a validator has dropped entries that no archive had confirmed.</summary>
+    /// <summary>Whether a validator's disk was down to its reserve while it had entries that no archive had confirmed. It may crash
+    /// before it can say how many it has dropped.</summary>
     public bool HasReachedReserve { get; private set; }
 
     private IEnumerable<Holder> Validators => _holders.Where(h => h.Key.Role == NodeRole.Validator).Select(h => h.Value);
@@ -106,7 +107,7 @@ public sealed class HistoryRecorder
                 break;
             case UnarchivedKept kept:
                 Of(kept.Node).KeptFrom = kept.First.Value;
-                HasReachedReserve |= kept.Dropped > 0;
+                HasReachedReserve |= kept is { Dropped: > 0 } or { Entries: > 0, RoomBytes: 0 };
                 break;
             default:
                 break;
