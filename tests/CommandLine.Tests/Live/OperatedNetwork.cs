@@ -8,6 +8,7 @@ using Aurigraph.Experiment;
 using Aurigraph.Live.Load;
 using Aurigraph.Live.Nodes;
 using Aurigraph.Live.Time;
+using Aurigraph.Live.Transactions;
 using Aurigraph.Node.Transactions;
 using Aurigraph.Runs.Tests;
 using Aurigraph.Scenarios;
@@ -29,6 +30,7 @@ internal sealed class OperatedNetwork : IAsyncDisposable
     private readonly Dictionary<NodeId, int> _ports = [];
     private readonly Dictionary<string, ScenarioReading> _files = [];
     private readonly List<LoadDriver> _drivers = [];
+    private bool _hasOrderedNonces;
     private readonly int _firstPort;
     private int _placed;
     private int _endedDrivers;
@@ -130,6 +132,7 @@ internal sealed class OperatedNetwork : IAsyncDisposable
         var driver = new LoadDriver(
             reading.Experiment!, ScenarioDigest.Of(reading.ResolvedYaml), targets, null, (uint)_drivers.Count, _ => { });
         _drivers.Add(driver);
+        _hasOrderedNonces = reading.Experiment!.Storage.Nonces == NonceRule.Ordered;
         await driver.ConnectAsync(CancellationToken.None);
         driver.Start(MonotonicClock.Instance.Now);
         await UntilAsync(() => Task.FromResult(driver.Acknowledged.Count > 0), "the first transaction is final");
@@ -224,7 +227,8 @@ internal sealed class OperatedNetwork : IAsyncDisposable
         NodeId[] nodes = [.. containers.SelectMany(c => c.Nodes)];
         await StopAsync(containers);
         ulong[] acknowledged = [.. _drivers.SelectMany(d => d.Acknowledged.Ranges)
-            .SelectMany(r => Enumerable.Range(0, r.Count).Select(i => r.First + (ulong)i))];
+            .SelectMany(r => Enumerable.Range(0, r.Count).Select(i => r.First + (ulong)i))
+            .Select(serial => _hasOrderedNonces ? PayerLane.NonceOf(serial) : serial)];
         Assert.NotEmpty(acknowledged);
         foreach (NodeId validator in nodes.Where(n => n.Role == NodeRole.Validator))
             Assert.Empty(acknowledged.Except(NoncesIn(_folder[$"data/{validator}"], _files.Values.First().Experiment!)));
