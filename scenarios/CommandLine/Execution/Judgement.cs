@@ -6,8 +6,8 @@ namespace Aurigraph.CommandLine.Execution;
 /// <summary>Derives the exit code from the result of a run. Pure.</summary>
 internal static class Judgement
 {
-    /// <summary>Returns the exit code. A safety violation takes precedence over a lost host or lost history, those over a
-    /// cancellation, and a cancellation over a failed threshold.</summary>
+    /// <summary>Returns the exit code. The order of precedence is a safety violation, a lost host or lost history, a
+    /// cancellation, and a failed threshold.</summary>
     public static int Of(RunResult result)
     {
         if (result.Safety.Violations.Count > 0)

@@ -116,7 +116,7 @@ internal sealed class HistoryKeeper
         long entries = IsEmpty ? 0 : Math.Max(0, _last - LogIndex.Max(_first.Previous, _confirmed));
         var kept = new UnarchivedKept(
             _self, IsEmpty ? LogIndex.Zero : _first, entries, _store.Extent.Bytes, IsEmpty ? 0 : Math.Max(0, RoomBytes), dropped);
-        // The room changes with every write to the disk. That none is left must be said before the drop, which a crash may follow.
+        // The room changes with every write. Report when it runs out, because the node may crash before it can report the drop.
         bool hasOtherRoom = kept.IsShortOfRoom != _reported.IsShortOfRoom || (kept.RoomBytes == 0) != (_reported.RoomBytes == 0);
         if (dropped > 0 || hasOtherRoom || kept with { RoomBytes = _reported.RoomBytes } != _reported)
             _ports.Probe.On(kept);

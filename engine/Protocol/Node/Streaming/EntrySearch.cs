@@ -3,8 +3,8 @@ using Aurigraph.Units;
 namespace Aurigraph.Node.Streaming;
 
 /// <summary>An archive's search for a validator that still has its next entry. It begins when one refuses the archive for lack of that
-/// entry, and is over once the archive has moved on. Each validator is tried once, so validators that are down delay it only so
-/// long.</summary>
+/// entry, and is over once the archive has moved on. Each validator is tried once, so the search ends even if some are
+/// down.</summary>
 /// <param name="validators">All validators.</param>
 internal sealed class EntrySearch(IReadOnlyList<NodeId> validators)
 {
