@@ -49,6 +49,7 @@ public sealed class CampaignTests
     [InlineData("first-batch-on-a-shared-disk")] // It takes longer than an election timeout.
     [InlineData("only-the-leader-has-an-entry")] // The archive must try it before it takes a snapshot.
     [InlineData("crash-after-a-drop-for-the-reserve")] // The reserve is still the cause of the loss.
+    [InlineData("recent-bodies-beside-large-appends")] // The leader needs room for a copy for each follower.
     [InlineData("burst-beyond-the-retained-entries")] // A business node rightly gets a snapshot.
     [Trait("Category", "slow")]
     [Trait("Suite", "promises")]

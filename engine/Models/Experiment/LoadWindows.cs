@@ -1,3 +1,4 @@
+using Aurigraph.Consensus;
 using Aurigraph.Units;
 
 namespace Aurigraph.Experiment;
@@ -65,6 +66,16 @@ public static class LoadWindows
     /// all followers that a majority can do without take at most a quarter of the memory that the leader has left.</summary>
     public static ByteCount OfAppends(ExperimentDefinition experiment, Container validators, int members) => new(Math.Min(
         experiment.Network.Window.Bytes, Math.Max(AppendWindowMin, SparePerNode(validators) / 4 / Math.Max(1, (members - 1) / 2))));
+
+    /// <summary>What a validator has left while it sends all that it may: the committed stream and, if appends carry the bodies, a copy
+    /// of them for each follower.</summary>
+    public static ByteCount BesideSending(ExperimentDefinition experiment, Container validators)
+    {
+        int members = experiment.Deployment.Nodes(NodeRole.Validator).Count();
+        long appends = experiment.Consensus.Dissemination == DisseminationMode.Leader
+            ? (members - 1) * OfAppends(experiment, validators, members).Bytes : 0;
+        return new(Math.Max(0, SparePerNode(validators) - OfPublisher(validators).Bytes - appends));
+    }
 
     /// <summary>Bytes of a snapshot that may be on their way to a node, or wait there for its disk: an eighth of the memory that it has
     /// left. At most the connection window, at least about 1 MB.</summary>

@@ -135,7 +135,8 @@ public sealed record ProcessBudget
     public required int LogEntries { get; init; }
 
     /// <summary>Bytes of bodies up to which a validator keeps applied ones for nodes that lag, at most 256 MB. That is the room of the
-    /// origins' windows, which are rarely full, and a part of what its log can never fill.</summary>
+    /// origins' windows, which are rarely full, and a part of what its log can never fill. Recent bodies give way only to open batches,
+    /// so they must leave the room for all that the validator may send.</summary>
     public required ByteCount RecentBodies { get; init; }
 
     /// <summary>Largest size of a batch: at most <c>batching.maxBytes</c>. A window always lets one batch pass, and a validator holds
@@ -232,8 +233,10 @@ public sealed record ProcessBudget
         double lentToCalls = 0.75 * originShare / RoomPerCalls;
         double forRecentBodies = origins > 0 ? 0 : unusedByLogs / 2;
         double unusedByNode = (validators > 0 ? unusedByLogs - forRecentBodies : share) / nodes.Count;
-        double recentBodies = (forRecentBodies / PoolFactor / Math.Max(1, validators))
-            + containers.Where(c => c.Role == NodeRole.Validator).Select(c => OriginWindowBytes(experiment, c)).DefaultIfEmpty().Min();
+        double recentOfLog = forRecentBodies / PoolFactor / Math.Max(1, validators);
+        double recentBodies = containers.Where(c => c.Role == NodeRole.Validator)
+            .Select(c => Math.Min(recentOfLog + OriginWindowBytes(experiment, c), LoadWindows.BesideSending(experiment, c).Bytes))
+            .DefaultIfEmpty().Min();
         long size = experiment.TransactionBytes;
         long submissionsMin = Math.Clamp(SubmissionsMinBytes / size, 1, SubmissionsMin);
         int logEntries = (int)Math.Clamp(share / LogEntryBytes, LogEntriesMin, int.MaxValue);

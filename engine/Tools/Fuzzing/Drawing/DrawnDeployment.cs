@@ -62,10 +62,13 @@ internal sealed class DrawnDeployment
         entry.Always("role", name);
         entry.Always("count", placement.Containers);
         entry.Always("nodes", placement.NodesEach);
+        // Heartbeats alone would use up half a core that several validators share. Its quota would then stop them for as long as the
+        // shortest election timeout, and no leader could last.
+        double fraction = _outline.IsFullSize ? 2.5 : 0.5 * (role == NodeRole.Validator ? placement.NodesEach : 1);
         if (_outline.IsLive)
             entry.Always("cores", 1, 2);
         else
-            entry.Always("cores", 1, 2, 2, 2, 2, 4, 4, 49, 128, _outline.IsFullSize ? 2.5 : 0.5);
+            entry.Always("cores", 1, 2, 2, 2, 2, 4, 4, 49, 128, fraction);
         entry.Always("memory", "256MB", "256MB", "512MB", "1024MB", _outline.IsLive ? "512MB" : "16GB");
         if (role == NodeRole.Slim && !_outline.Has(Feature.Retention))
             entry.Sometimes("follow", "headers", "headers", "none");
