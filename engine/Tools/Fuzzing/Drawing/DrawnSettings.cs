@@ -134,7 +134,9 @@ internal sealed class DrawnSettings(Swarm swarm, Outline outline)
         swarm.Always("consensus.heartbeat", $"{Timeout / 3}ms", $"{Timeout / 4}ms", $"{Timeout / 6}ms");
         if (outline.Has(Feature.LeaderBodies))
             swarm.Always("consensus.dissemination", "leader");
-        swarm.Sometimes("consensus.maxInflightAppends", 1, 2, 8);
+        // A few small appends for each round trip cannot carry every load, and a calm run must answer its operations in time.
+        if (!outline.Has(Feature.Calm) || !outline.Has(Feature.Operations))
+            swarm.Sometimes("consensus.maxInflightAppends", 1, 2, 8);
         swarm.Sometimes("consensus.maxAppendEntries", 2, 5, 20);
         swarm.Sometimes("consensus.maxAppendBytes", "1KB", "20KB", "64MB");
         swarm.Sometimes("consensus.maxUncommittedBytes", outline.RoomFor(4), outline.RoomFor(40), "5GB");
