@@ -27,6 +27,12 @@ internal sealed class RestartTrial(
     /// <summary>The trial waits no longer for a checkpoint, so it is optimistic for longer intervals.</summary>
     private static readonly Duration ReplayMax = Duration.FromSeconds(60);
 
+    /// <summary>The most time whose log a node replays when it starts: that since its last whole checkpoint. Records bring checkpoints
+    /// forward, and leave little to replay.</summary>
+    private Duration Replayed =>
+        design.Storage is { WritesWholeCheckpoints: true, CheckpointInterval: { } interval } && !design.RecordLimits().HasRecords
+            ? Duration.Min(interval, ReplayMax) : Duration.Zero;
+
     /// <summary>Whether a restart says anything about a design. Without syncs, it loses data by the user's choice.</summary>
     public static bool Suits(ExperimentDefinition design) => design.Storage.Sync != SyncMode.None;
 
@@ -43,13 +49,13 @@ internal sealed class RestartTrial(
     }
 
     /// <summary>The highest of 100, 90, 75 and 50 % of a sustained load that recovers, transactions per second; 0 if none does.</summary>
-    /// <remarks>A failure takes the longest run. So the trials begin with a load that should recover quickly, and go up or down from
-    /// there.</remarks>
+    /// <remarks>A failure takes the longest run. So the trials begin with a load that would recover quickly from the outage alone, and go
+    /// up or down from there.</remarks>
     public async Task<double> LoadAsync(double tps, CancellationToken cancellation)
     {
         double[] rates = [.. Shares.Select(share => share < 1 ? SteadyLoad.RoundedDown(share * tps) : tps)];
         (int failed, int recovered) = (-1, rates.Length);
-        int next = Math.Min(rates.Length - 1, rates.Count(rate => QuickRecovery(rate) is null));
+        int next = Math.Min(rates.Length - 1, rates.Count(rate => QuickRecovery(rate, Outage) is null));
         while (recovered - failed > 1)
         {
             bool recovers = await FailureAsync(rates[next], cancellation).ConfigureAwait(false) is null;
@@ -62,15 +68,17 @@ internal sealed class RestartTrial(
     /// <remarks>A design with much room is judged earlier, which saves time. If it fails then, it gets the whole 20 s.</remarks>
     public async Task<string?> FailureAsync(double tps, CancellationToken cancellation)
     {
-        if (QuickRecovery(tps) is { } expected && await FailureAfterAsync(expected, tps, cancellation).ConfigureAwait(false) is null)
+        if (QuickRecovery(tps, Outage + Replayed) is { } expected
+            && await FailureAfterAsync(expected, tps, cancellation).ConfigureAwait(false) is null)
             return null;
         return await FailureAfterAsync(RecoverySecondsMax, tps, cancellation).ConfigureAwait(false);
     }
 
-    /// <summary>The seconds in which the spare capacity works off the backlog; null if that is over half of the time allowed.</summary>
-    private double? QuickRecovery(double tps)
+    /// <summary>The seconds in which the spare capacity works off the load of some time; null if that is over half of the time
+    /// allowed.</summary>
+    private double? QuickRecovery(double tps, Duration missed)
     {
-        double catchingUp = tps < highest ? Outage.Seconds * tps / (highest - tps) : double.PositiveInfinity;
+        double catchingUp = tps < highest ? missed.Seconds * tps / (highest - tps) : double.PositiveInfinity;
         double expected = Math.Ceiling(StartSeconds + catchingUp);
         return 2 * expected <= RecoverySecondsMax ? expected : null;
     }
@@ -79,13 +87,12 @@ internal sealed class RestartTrial(
     private static bool IsOfWindow(Threshold condition) =>
         condition.Metric.Contains("finality", StringComparison.Ordinal) || condition.Metric.Contains("latency", StringComparison.Ordinal);
 
-    /// <summary>A node replays its log since its last whole checkpoint. So the load starts with one checkpoint, and the leader crashes
-    /// just before the next. Records bring checkpoints forward, and leave little to replay.</summary>
+    /// <summary>The load starts with one checkpoint, and the leader crashes just before the next, when it has most to replay.</summary>
     private FaultProbe AtWorstInstant()
     {
-        if (design.Storage is not { WritesWholeCheckpoints: true, CheckpointInterval: { } interval } || design.RecordLimits().HasRecords)
+        Duration replayed = Replayed;
+        if (replayed == Duration.Zero)
             return new FaultProbe(runner, design, undisturbed.Quiet);
-        var replayed = Duration.Min(interval, ReplayMax);
         Duration quiet = replayed * (long)Math.Ceiling(undisturbed.Quiet.Seconds / replayed.Seconds);
         return new FaultProbe(runner, design, quiet) { Loaded = Duration.Max(replayed, DesignTrial.Warmup) };
     }
