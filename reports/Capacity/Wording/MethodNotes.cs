@@ -14,10 +14,8 @@ internal static class MethodNotes
         List<(string, string)> notes =
         [
             ("Sustained",
-                "99.9 % of the submitted transactions become final, the backlog does not grow (95 % confidence), and the p95 finality of "
-                    + "both halves of the window differs by at most 10 % or a twentieth of the limit. MSER-5 determines the warm-up, "
-                    + "which is at least that of the scenario. Runs for other seeds and inputs need not settle, unless that decides the "
-                    + "first knee."),
+                "99.9 % of the submitted transactions become final, the backlog does not grow (95 % confidence), every node keeps up, "
+                    + "nothing fills up, and the service level holds. A run lasts until that is clear."),
             ("Service level", ServiceLevel.Explained(study)),
             ("Search",
                 $"{Search(study)}. {NumberFormat.Plural(study.Effort.Probes, "probe")}, "
@@ -27,7 +25,8 @@ internal static class MethodNotes
                 + "as far as it moves the lowest calculated ceiling. The error that the model had in live runs is added. The verdict "
                 + "uses this range. The column “Model’s error” is the same range with disks, NICs and hosts as stated."),
             ("Best settings", "Formulas rank the combinations of nodes per container, place of the balances, caches, buffers, batches and "
-                + "dissemination. Up to ten of them are simulated, and the best is judged like a scenario, with a second seed."),
+                + "dissemination. Up to ten of them are simulated, and the best is judged like a scenario, with a second seed and to "
+                + "within 5 %."),
             ("Interval over all inputs", (view.Subject is { Capacity.Drawn: { } drawn } ? DrawnWords.Method(drawn)
                 : "Each seed is simulated with a random sample of the uncertain costs. The interval runs from the 5th to the 95th "
                     + "percentile of the knees.")

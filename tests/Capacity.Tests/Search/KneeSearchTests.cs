@@ -93,6 +93,31 @@ public sealed class KneeSearchTests
         Assert.InRange(found.Bracket.Sustained!.Value, 4_000 / 1.035, 4_000);
     }
 
+    [Theory]
+    [InlineData(0.5)]
+    [InlineData(1)]
+    public async Task A_load_just_below_the_ceiling_is_confirmed_in_two_probes_whatever_an_overload_commits(double share)
+    {
+        var runner = new ScriptedRunner(_ => 1_000) { UnderOverload = _ => share * 1_000 };
+
+        FoundKnee found = await ConfirmAsync(runner, 960, ceiling: 1_000);
+
+        Assert.Equal((960, 2), (found.Bracket.Sustained, runner.Runs));
+        Assert.Null(found.FallbackReason);
+    }
+
+    [Theory]
+    [InlineData(300)]
+    [InlineData(930)]
+    [InlineData(1_200)]
+    [InlineData(9_000)]
+    public async Task A_confirmation_searches_on_if_the_ceiling_is_wrong(double capacity)
+    {
+        FoundKnee found = await ConfirmAsync(new ScriptedRunner(_ => capacity), 960, ceiling: 1_000);
+
+        Assert.InRange(found.Bracket.Sustained!.Value, capacity / 1.055, capacity);
+    }
+
     [Fact]
     public async Task A_throughput_that_no_run_sustains_is_not_taken_for_the_knee()
     {
@@ -159,6 +184,10 @@ public sealed class KneeSearchTests
         var probe = new LoadProbe(new ScriptedRunner(_ => 1e6, Late), WithRareCalls.Thresholds);
         return new KneeSearch(probe, log, KneeSearch.UsualResolution).FindAsync(WithRareCalls, 1, guess, CancellationToken.None);
     }
+
+    private static Task<FoundKnee> ConfirmAsync(ScriptedRunner runner, double load, double ceiling) =>
+        new KneeSearch(new LoadProbe(runner, []), new ProbeLog(), KneeSearch.DesignResolution) { Confirms = true, Ceiling = ceiling }
+            .FindAsync(Scenario, 1, load, CancellationToken.None);
 
     private static Task<FoundKnee> FindAsync(ScriptedRunner runner, double guess, double resolution = KneeSearch.UsualResolution,
         double lowest = 1, double highest = 1e6, bool isThorough = false) =>

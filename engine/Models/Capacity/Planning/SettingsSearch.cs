@@ -23,11 +23,9 @@ public sealed class SettingsSearch(
     /// <summary>A challenger must beat the best candidate by this factor.</summary>
     private const double Lead = 1.07;
 
-    /// <summary>A finer search among candidates would gain less than seeds differ.</summary>
-    private const double Resolution = 1.05;
-
-    /// <summary>A knee is seldom above this share of its ceiling.</summary>
-    private const double CeilingShare = 0.97;
+    /// <summary>No candidate is offered more than this share of its ceiling. Closer to it, a probe takes several times as long to decide,
+    /// and gains less than the resolution.</summary>
+    private const double CeilingShare = 0.96;
 
     private const double FirstShare = 0.9;
 
@@ -122,7 +120,11 @@ public sealed class SettingsSearch(
         ExperimentDefinition candidate, double guess, double lowest, double ceiling, CancellationToken cancellation)
     {
         var probe = new LoadProbe(runner, serviceLevel) { Care = ProbeCare.Rough };
-        var search = new KneeSearch(probe, new ProbeLog(), Resolution) { Lowest = Math.Max(lowest, ceiling / 100), Highest = 2 * ceiling };
+        var search = new KneeSearch(probe, new ProbeLog(), KneeSearch.DesignResolution)
+        {
+            Lowest = Math.Max(lowest, ceiling / 100),
+            Highest = CeilingShare * ceiling,
+        };
         return (await search.FindAsync(candidate, candidate.Seed, guess, cancellation).ConfigureAwait(false)).Bracket.Sustained;
     }
 

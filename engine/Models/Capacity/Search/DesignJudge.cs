@@ -35,7 +35,8 @@ public sealed class DesignJudge(IProbeRunner runner, CapacitySettings settings, 
     /// <summary>No lower load is searched, transactions per second; null to go down to an almost idle network.</summary>
     public double? LowestOfInterest { get; init; }
 
-    /// <summary>Whether a study advises the design. Any other gets no restart if it misses its planned load beyond doubt.</summary>
+    /// <summary>Whether a study advises the design. Its <see cref="Expected"/> load has then passed in a contest, and is only
+    /// confirmed. Any other design gets no restart if it misses its planned load beyond doubt.</summary>
     public bool IsAdvised { get; init; }
 
     /// <summary>The ceilings, lowest first.</summary>
@@ -89,9 +90,12 @@ public sealed class DesignJudge(IProbeRunner runner, CapacitySettings settings, 
     internal async Task<FoundKnee> HighestAsync(CancellationToken cancellation)
     {
         var probe = new LoadProbe(runner.For(ProbePurpose.Knee), settings.Conditions) { Care = settings.Care };
-        var search = new KneeSearch(probe, log, settings.IsThorough ? ThoroughResolution : KneeSearch.UsualResolution)
+        double resolution = settings.IsThorough ? ThoroughResolution : IsAdvised ? KneeSearch.DesignResolution : KneeSearch.UsualResolution;
+        var search = new KneeSearch(probe, log, resolution)
         {
             IsThorough = settings.IsThorough,
+            Confirms = IsAdvised,
+            Ceiling = IsAdvised ? Bound : null,
             Lowest = Math.Max(Lowest, LowestOfInterest ?? 0),
             Highest = Math.Min(ScenarioSearch.RateMax, Bound * TracePeak.Factor(design.Workload) * 4),
         };

@@ -14,6 +14,8 @@ namespace Aurigraph.Capacity.Search;
 /// <see cref="KneeBracket.Measured"/>, because it shows small differences between two designs better than their knees do.</para>
 /// <para>If a failure shows no throughput, or the throughput has proved misleading, the search steps away until one load has passed and
 /// one has failed. It then bisects between them on a logarithmic scale, until they are close.</para>
+/// <para>A load that another search has found is confirmed instead: the search begins with it, and then tries an overload. If that load
+/// is within the resolution of the <see cref="Ceiling"/>, two probes suffice. Loads between them would take longest to decide.</para>
 /// <para>Some loads have <see cref="RareCalls"/>: transactions that seldom occur, but delay all others for a long time. A probe near the
 /// knee meets too few of them to decide, and the further a load is from the knee, the sooner it is decided. So the search does not close
 /// in on undecided loads. It looks for a load below them that passes and a load above them that fails, almost a factor of two apart, and
@@ -26,6 +28,9 @@ public sealed class KneeSearch(LoadProbe probe, ProbeLog log, double resolution)
 {
     /// <summary>The resolution of a knee that a study states, unless it is thorough. Seeds differ by about this much.</summary>
     public const double UsualResolution = 1.03;
+
+    /// <summary>The resolution for designs that a study proposes. The error of the model is twice as large.</summary>
+    public const double DesignResolution = 1.05;
 
     /// <summary>The factor between the two ends of a range around undecided loads.</summary>
     private const double RangeWidth = 1.9;
@@ -58,6 +63,13 @@ public sealed class KneeSearch(LoadProbe probe, ProbeLog log, double resolution)
     /// <summary>The highest rate to try, transactions per second.</summary>
     public double Highest { get; init; } = ScenarioSearch.RateMax;
 
+    /// <summary>Whether the guess has passed in another search, so that this one begins with it.</summary>
+    public bool Confirms { get; init; }
+
+    /// <summary>The lowest ceiling, transactions per second; null if only probes may end the search. A load above it is always tried, so
+    /// a ceiling that is far too low does not limit the knee.</summary>
+    public double? Ceiling { get; init; }
+
     /// <summary>Searches near a guess.</summary>
     /// <param name="design">The design with the costs to use.</param>
     /// <param name="seed">Seed of the runs.</param>
@@ -67,7 +79,7 @@ public sealed class KneeSearch(LoadProbe probe, ProbeLog log, double resolution)
     {
         (SteadyRun? passedRun, double? passed, Probe? failed) = (null, null, null);
         List<Probe> undecided = [];
-        (double rate, double step, int aimed) = (guess * _overload, _overload, 0);
+        (double rate, double step, int aimed) = (Confirms ? guess : guess * _overload, _overload, 0);
         for (int probes = 0; probes < ProbesMax; probes++)
         {
             rate = SteadyLoad.Rounded(Math.Clamp(rate, Lowest, Math.Max(Lowest, Highest)));
@@ -142,10 +154,14 @@ public sealed class KneeSearch(LoadProbe probe, ProbeLog log, double resolution)
             : width <= RangeWidth || (width is not null && undecided.Count >= UndecidedMax);
     }
 
-    /// <summary>The throughput of a mild overload, if a load within the resolution of it has passed; otherwise null.</summary>
-    private double? Measured(double? passed, Probe? failed) =>
-        !IsThorough && Throughput(passed, failed) is { } throughput && IsMild(failed!, throughput) && passed * resolution >= throughput
+    /// <summary>The throughput of a mild overload, or else a ceiling below it, if a load within the resolution of that has passed;
+    /// otherwise null.</summary>
+    private double? Measured(double? passed, Probe? failed)
+    {
+        double? limit = Throughput(passed, failed) ?? (passed <= Ceiling && Ceiling < failed?.Rate ? Ceiling : null);
+        return !IsThorough && limit is { } throughput && IsMild(failed!, throughput) && passed * resolution >= throughput
             ? SteadyLoad.Rounded(Math.Max(throughput, passed!.Value)) : null;
+    }
 
     /// <summary>The next rate that the throughput under overload suggests; null if it suggests none.</summary>
     private double? Aim(double? passed, Probe? failed)
