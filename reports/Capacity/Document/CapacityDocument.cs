@@ -184,6 +184,7 @@ public static partial class CapacityDocument
     {
         ["reference"] = contrast.Reference,
         ["scenario"] = contrast.Scenario,
+        ["simulated"] = contrast.IsSimulated,
         ["changes"] = List(contrast.Changes, c => new JsonObject { ["keys"] = List(c.Keys, key => JsonValue.Create(key)),
             ["from"] = c.From, ["to"] = c.To, ["gain"] = Number(c.Gain) }),
     };

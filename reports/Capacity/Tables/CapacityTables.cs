@@ -63,18 +63,23 @@ internal static class CapacityTables
             ClaimRow.Word(c.Outcome), c.Why, view.Titles(c.Source) })])
     { Note = ClaimsLeft(view) };
 
-    /// <summary>The closed-form ceilings of a scenario, with the gain from a quarter more of the resource.</summary>
+    /// <summary>The closed-form ceilings of a scenario, with the gain from a quarter more of the resource if any was
+    /// simulated.</summary>
     public static ReportTable Ceilings(ScenarioView scenario)
     {
-        string Gain(Ceiling ceiling) => scenario.Capacity.Gains.FirstOrDefault(g => g.Resource == ceiling.Resource) is { } gain
-            ? NumberFormat.Change(gain.Gain) : NumberFormat.Nothing;
+        IReadOnlyList<RelaxationGain> gains = scenario.Capacity.Gains;
+        string[] Gain(Ceiling ceiling) => gains.Count == 0 ? []
+            : gains.FirstOrDefault(g => g.Resource == ceiling.Resource) is { } gain ? [NumberFormat.Change(gain.Gain)]
+            : [NumberFormat.Nothing];
+        TableColumn[] gainColumn = gains.Count == 0 ? [] : [new("Gain", ColumnKind.Number)];
         return new($"ceilings-{scenario.Series.Css}", CapacityFindings.Ladder(scenario),
-            "Calculated TPS, lowest first. The gain is how much the simulated load rises with a quarter more of "
-                + "the resource, or the next whole core",
-            [new("Resource", ColumnKind.Head), new("Where"), new("Ceiling", ColumnKind.Strong), new("Gain", ColumnKind.Number),
+            gains.Count == 0 ? "Calculated TPS, lowest first"
+                : "Calculated TPS, lowest first. The gain is how much the simulated load rises with a quarter more of "
+                    + "the resource, or the next whole core",
+            [new("Resource", ColumnKind.Head), new("Where"), new("Ceiling", ColumnKind.Strong), .. gainColumn,
              new("Formula", ColumnKind.Code), new("Law")],
-            [.. scenario.Ceilings.Take(RowsMax).Select(c => new[] { CapacityWords.Ceiling(c), c.Where,
-                NumberFormat.Short(c.Tps), Gain(c), c.Formula, c.Law })])
+            [.. scenario.Ceilings.Take(RowsMax).Select(c => (string[])[CapacityWords.Ceiling(c), c.Where,
+                NumberFormat.Short(c.Tps), .. Gain(c), c.Formula, c.Law])])
         {
             Note = string.Join(". ", new[] { scenario.Ceilings.All(c => c.BoundsCommits) ? "" : CapacityWords.Marked,
                 Left(scenario.Ceilings.Count, "ceilings.csv") }.Where(n => n.Length > 0)),

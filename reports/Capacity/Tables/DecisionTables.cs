@@ -44,7 +44,8 @@ internal static class DecisionTables
     {
         (string reference, string other) = (ScenarioLabel.Long(contrast.Reference), ScenarioLabel.Long(contrast.Scenario));
         return new("contrast", $"Why {other} differs from {reference}",
-            $"Each row is a simulation of {reference} with one setting of {other}",
+            contrast.IsSimulated ? $"Each row is a simulation of {reference} with one setting of {other}"
+                : $"Each row is calculated for {reference} with one setting of {other}",
             [new("Change", ColumnKind.Head), new(reference), new(other), new("Throughput", ColumnKind.Strong)],
             [.. contrast.Changes.Select(c => new[] { Key(c.Keys), c.From, c.To, NumberFormat.Change(c.Gain) })])
         {

@@ -73,7 +73,8 @@ internal sealed record CapacityVerdict(string Sentence, string Measurement, stri
         {
             LimitKind.Resource =>
                 $"{stated}: {CapacityWords.Limit(limit)} "
-                    + $"({string.Join("; ", limit.Resources.Select(r => r.Where).Distinct(StringComparer.Ordinal))}); {gain}.{above}",
+                    + $"({string.Join("; ", limit.Resources.Select(r => r.Where).Distinct(StringComparer.Ordinal))})"
+                    + $"{(gain.Length > 0 ? $"; {gain}" : ", by its calculated ceiling")}.{above}",
             LimitKind.ServiceLevel =>
                 $"{stated}: the service level{(gain.Length > 0 ? $"; {gain}, and no other resource gains more" : "")}.{above}",
             _ =>

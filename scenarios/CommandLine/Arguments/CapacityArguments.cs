@@ -52,8 +52,8 @@ internal sealed class CapacityArguments
 
     private readonly Option<bool> _thorough = new("--thorough")
     {
-        Description = "Finds each highest load by bisection, with a resolution of 0.75 % instead of 3 %. Takes several times as long. " +
-            "With --live, all nodes run instead of a slice.",
+        Description = "Finds each highest load by bisection, with a resolution of 0.75 % instead of 3 %, and simulates what is " +
+            "otherwise calculated. Takes several times as long. With --live, all nodes run instead of a slice.",
     };
 
     private readonly Option<bool> _curves = new("--curves")

@@ -12,12 +12,12 @@ internal static class KnownAnswer
     /// seconds.</summary>
     /// <param name="keys">Keys of the scenario, as YAML; they replace keys of the common part.</param>
     /// <param name="serviceLevel">Comma-separated conditions.</param>
-    public static Task<ScenarioCapacity> FindAsync(string keys, string serviceLevel = "finality.p95 < 200ms, lost == 0")
+    public static Task<ScenarioCapacity> FindAsync(string keys, string serviceLevel = "finality.p95 < 200ms, lost == 0", bool isThorough = false)
     {
         ExperimentDefinition experiment = Scenario(keys);
         Threshold[] conditions = [.. serviceLevel.Split(',').Select(Condition)];
-        return new ScenarioSearch(new SimulatedRunner(), new CapacitySettings(conditions, 1), experiment, new ProbeLog())
-            .FindAsync(CancellationToken.None);
+        var settings = new CapacitySettings(conditions, 1) { IsThorough = isThorough };
+        return new ScenarioSearch(new SimulatedRunner(), settings, experiment, new ProbeLog()).FindAsync(CancellationToken.None);
     }
 
     /// <summary>Reads the scenario.</summary>

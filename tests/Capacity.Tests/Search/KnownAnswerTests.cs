@@ -26,12 +26,14 @@ public sealed class KnownAnswerTests
     public async Task A_small_mempool_is_the_bottleneck_at_the_rate_of_Erlangs_loss_formula() => KnownAnswer.Is(255.6 / 0.165, 0.1,
         await KnownAnswer.FindAsync(Wan + "mempool: { maxTransactions: 300 }", "finality.p95 < 1s"), Resources.Mempool);
 
-    [Fact]
-    public async Task Applying_is_the_bottleneck_although_the_disk_is_always_busy_with_group_commits() =>
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task Applying_is_the_bottleneck_although_the_disk_is_always_busy_with_group_commits(bool isThorough) =>
         KnownAnswer.Is(1 / 400e-6, 0.03, await KnownAnswer.FindAsync("""
         batching: { maxDelay: 1ms }
         costs: { base: free, diskSyncLatency: 3ms, applyPerTransaction: 400us }
-        """), Resources.Apply);
+        """, isThorough: isThorough), Resources.Apply);
 
     [Fact]
     public async Task The_cores_of_all_admitting_containers_count() => KnownAnswer.Is(3 / 500e-6, 0.03, await KnownAnswer.FindAsync("""
@@ -63,7 +65,7 @@ public sealed class KnownAnswerTests
         ScenarioCapacity found = await KnownAnswer.FindAsync("""
             storage: { engine: rocksdb, cache: 100MB, writeBuffer: 4MB, dataSize: 100GB, bloomFilterBits: 30 }
             costs: { base: free, storeReadsPerTransaction: 1, storeReadAhead: 4, diskReadLatency: 1ms, applyPerTransaction: 1us }
-            """);
+            """, isThorough: true);
 
         KnownAnswer.Is(4_000, 0.03, found, Resources.StoreReads);
         Assert.InRange(found.Gains[0].Gain, 0.21, 0.29);

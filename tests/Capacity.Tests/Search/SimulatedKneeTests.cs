@@ -62,11 +62,23 @@ public sealed class SimulatedKneeTests
     [Fact]
     public async Task A_quarter_more_of_the_bottleneck_gives_a_quarter_more_throughput_and_other_resources_give_none()
     {
-        ScenarioCapacity found = await FindAsync(SampleRun.Network(200), 1);
+        var settings = new CapacitySettings(DefaultServiceLevel.Standard.Conditions, 1) { IsThorough = true };
+
+        ScenarioCapacity found =
+            await new ScenarioSearch(new SimulatedRunner(), settings, SampleRun.Network(200), new ProbeLog()).FindAsync(CancellationToken.None);
 
         Assert.Equal("apply", found.Gains[0].Resource);
         Assert.InRange(found.Gains[0].Gain, 0.21, 0.29);
         Assert.All(found.Gains.Skip(1), g => Assert.InRange(g.Gain, -0.03, 0.03));
+        Assert.Equal("apply", Assert.Single(found.Limit!.Resources).Resource);
+    }
+
+    [Fact]
+    public async Task A_bottleneck_that_the_ceilings_show_plainly_is_named_without_an_experiment()
+    {
+        ScenarioCapacity found = await FindAsync(SampleRun.Network(200), 1);
+
+        Assert.Empty(found.Gains);
         Assert.Equal("apply", Assert.Single(found.Limit!.Resources).Resource);
     }
 

@@ -1,3 +1,4 @@
+using Aurigraph.Capacity.Ceilings;
 using Aurigraph.Capacity.Draws;
 using Aurigraph.Capacity.Planning;
 using Aurigraph.Capacity.Search;
@@ -144,8 +145,26 @@ public sealed class BestSettingsTests
         Assert.InRange(run.Finality.P95!.Value, 1, 200);
         Assert.Equal(["costs.diskBandwidth"], study.Contrast!.Changes[0].Keys);
         Assert.InRange(study.Contrast.Changes[0].Gain, 0.6, 1.3);
+        Assert.False(study.Contrast.IsSimulated);
         Assert.Equal(0, study.Cases.Single(c => c.Change == "100M accounts").BestTps);
         Assert.Null(study.Search);
+    }
+
+    [Fact]
+    [Trait("Category", "slow")]
+    public async Task A_thorough_study_simulates_the_contrast_that_others_calculate()
+    {
+        (LoadedScenario first, LoadedScenario other) = (Load(), Load("name=faster", "costs.diskBandwidth=40MB/s"));
+        double ceiling = CeilingLadder.Of(first.Experiment)[0].Tps;
+        Task<ScenarioContrast?> ContrastAsync(bool isThorough) =>
+            new ContrastStudy(new SimulatedProbes(2, null), Settings with { IsThorough = isThorough })
+                .FindAsync(first, ceiling, other, CancellationToken.None);
+
+        (ScenarioContrast? calculated, ScenarioContrast? simulated) = (await ContrastAsync(false), await ContrastAsync(true));
+
+        Assert.Equal((false, true), (calculated!.IsSimulated, simulated!.IsSimulated));
+        Assert.InRange(Assert.Single(simulated.Changes).Gain, 0.6, 1.3);
+        Assert.InRange((1 + calculated.Changes[0].Gain) / (1 + simulated.Changes[0].Gain), 0.85, 1.15);
     }
 
     private static IReadOnlyList<SettingsCandidate> Peaks(LoadedScenario scenario, params string[] fixedKeys) => new SettingsSpace(

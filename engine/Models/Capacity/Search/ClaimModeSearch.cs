@@ -5,8 +5,8 @@ using Aurigraph.Experiment;
 
 namespace Aurigraph.Capacity.Search;
 
-/// <summary>Finds out what has to be switched off before a scenario reaches the rate claimed for it. Steps whose closed-form ceiling is
-/// below the claim are not simulated. For the others, a run at the claimed rate decides.</summary>
+/// <summary>Finds out what has to be switched off before a scenario reaches the rate claimed for it. Each step gets its lowest
+/// ceiling. If that allows the claim, a thorough study lets a run at the claimed rate decide.</summary>
 public static class ClaimModeSearch
 {
     /// <summary>Returns the steps up to the first one that reaches the claim.</summary>
@@ -30,12 +30,13 @@ public static class ClaimModeSearch
                     break;
                 continue;
             }
-            double bound = CeilingLadder.Lowest(step.Experiment)?.Tps ?? double.PositiveInfinity;
-            if (bound < claimed)
+            if (CeilingLadder.Lowest(step.Experiment) is { } lowest && lowest.Tps < claimed)
             {
-                steps.Add(new ClaimModeAnswer($"{step.Text} (by arithmetic, {CeilingLadder.Lowest(step.Experiment)!.Resource})", bound));
+                steps.Add(new ClaimModeAnswer($"{step.Text} (by arithmetic, {lowest.Resource})", lowest.Tps));
                 continue;
             }
+            if (!settings.IsThorough)
+                return [.. steps, new ClaimModeAnswer($"{step.Text} (no ceiling rules the claim out; not simulated)", null)];
             Probe answer = await new LoadProbe(runner.For(ProbePurpose.Claims), settings.Conditions)
                 .AskAsync(step.Experiment, claimed, settings.FirstSeed(step.Experiment), cancellation).ConfigureAwait(false);
             log.Add(step.Experiment, answer);

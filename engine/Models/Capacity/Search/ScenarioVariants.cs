@@ -41,10 +41,12 @@ internal sealed class ScenarioVariants(
     public Task<KneeBracket[]> SeedsAsync() => Task.WhenAll(settings.SeedsFor(scenario, _knee, IsRange).Skip(1)
         .Select(seed => KneeAsync(ProbePurpose.Seeds, scenario, seed, SeedResolution)));
 
-    /// <summary>Finds the bottleneck; null if the knee is a range.</summary>
+    /// <summary>Proves the bottleneck; null if the knee is a range, or if the ceilings leave no doubt and the study is not
+    /// thorough.</summary>
     /// <param name="ceilings">The ceilings of the scenario, lowest first.</param>
     /// <param name="refused">The probe at the lowest rate above the knee that was not sustained.</param>
-    public async Task<LimitFinding?> LimitAsync(IReadOnlyList<Ceiling> ceilings, Probe? refused) => IsRange ? null
+    public async Task<LimitFinding?> LimitAsync(IReadOnlyList<Ceiling> ceilings, Probe? refused) =>
+        IsRange || (!settings.IsThorough && LimitCandidates.IsPlain(ceilings, _knee, refused)) ? null
         : await new LimitProof(relaxed => KneeAsync(ProbePurpose.Limit, relaxed, _seed, GainResolution))
             .FindAsync(scenario, ceilings, _knee, refused).ConfigureAwait(false);
 

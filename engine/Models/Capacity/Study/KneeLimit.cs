@@ -2,7 +2,7 @@ using Aurigraph.Capacity.Ceilings;
 
 namespace Aurigraph.Capacity.Study;
 
-/// <summary>What limits a scenario at its knee, verified by adding more of each resource.</summary>
+/// <summary>What limits a scenario at its knee.</summary>
 /// <param name="Kind">The kind of limit.</param>
 /// <param name="Resources">The bottleneck, largest gain first. Several resources limit the knee together. Empty unless the kind is
 /// <see cref="LimitKind.Resource"/>.</param>

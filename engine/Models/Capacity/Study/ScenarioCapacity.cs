@@ -42,10 +42,11 @@ public sealed record ScenarioCapacity
     /// <summary>The closed-form ceilings, lowest first.</summary>
     public required IReadOnlyList<Ceiling> Ceilings { get; init; }
 
-    /// <summary>The bottleneck at the knee, verified by experiment; null without a knee.</summary>
+    /// <summary>The bottleneck at the knee; null without a knee.</summary>
     public required KneeLimit? Limit { get; init; }
 
-    /// <summary>How much the knee rises with a quarter more of each resource, largest gain first.</summary>
+    /// <summary>How much the knee rises with a quarter more of each resource, largest gain first. Empty if the bottleneck was
+    /// taken from the ceilings.</summary>
     public required IReadOnlyList<RelaxationGain> Gains { get; init; }
 
     /// <summary>The inputs that move the knee most, largest effect first; at most three.</summary>
@@ -201,7 +202,7 @@ public sealed record InputEffect(string Input, string Value, double Uncertainty,
 
 /// <summary>A step of the claim mode.</summary>
 /// <param name="Text">What is switched off, including the steps before.</param>
-/// <param name="Knee">The sustained load after this step; null when no load is sustained.</param>
+/// <param name="Knee">The sustained load after this step; null when no load is sustained, or the step was not simulated.</param>
 public sealed record ClaimModeAnswer(string Text, double? Knee);
 
 /// <summary>One simulation of a search.</summary>

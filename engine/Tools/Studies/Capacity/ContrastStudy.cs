@@ -7,10 +7,10 @@ using Aurigraph.Scenarios.Differences;
 namespace Aurigraph.Studies.Capacity;
 
 /// <summary>Finds out why a scenario sustains another load than the first one of its study. Like <c>compare</c>, it gives the first
-/// scenario one difference at a time. Formulas pick the differences that matter, and only those are simulated.</summary>
+/// scenario one difference at a time. Formulas pick the differences that matter, and only a thorough study simulates those.</summary>
 /// <param name="runner">Runs the simulations.</param>
-/// <param name="serviceLevel">The conditions that a load must meet.</param>
-internal sealed class ContrastStudy(IProbeRunner runner, IReadOnlyList<Threshold> serviceLevel)
+/// <param name="settings">The service level and the method.</param>
+internal sealed class ContrastStudy(IProbeRunner runner, CapacitySettings settings)
 {
     private const int ChangesMax = 4;
 
@@ -29,7 +29,8 @@ internal sealed class ContrastStudy(IProbeRunner runner, IReadOnlyList<Threshold
         Dictionary<string, Task<double>> references = new(StringComparer.Ordinal);
         ChangeEffect?[] effects = await Task.WhenAll([.. largest.Select(EffectAsync)]).ConfigureAwait(false);
         ChangeEffect[] clear = [.. effects.OfType<ChangeEffect>().OrderByDescending(effect => Math.Abs(effect.Gain))];
-        return clear.Length == 0 ? null : new ScenarioContrast(first.Experiment.Name, other.Experiment.Name, clear);
+        return clear.Length == 0 ? null
+            : new ScenarioContrast(first.Experiment.Name, other.Experiment.Name, clear) { IsSimulated = settings.IsThorough };
 
         async Task<ChangeEffect?> EffectAsync(Variant variant)
         {
@@ -63,7 +64,8 @@ internal sealed class ContrastStudy(IProbeRunner runner, IReadOnlyList<Threshold
     }
 
     private Task<double> MeasureAsync(ExperimentDefinition variant, double guess, CancellationToken cancellation) =>
-        guess > 0 ? VariantLoad.SimulatedAsync(runner, serviceLevel, variant, guess, cancellation) : Task.FromResult(0.0);
+        guess > 0 && settings.IsThorough ? VariantLoad.SimulatedAsync(runner, settings.Conditions, variant, guess, cancellation)
+            : Task.FromResult(guess);
 
     private sealed record Variant(
         KeyChange Change, ExperimentDefinition Before, double BeforeTps, ExperimentDefinition After, double AfterTps)

@@ -155,7 +155,7 @@ public sealed class StudyRun
         Task<StepToTarget[]> steps = isSolved ? Task.FromResult<StepToTarget[]>([]) : DesignsFor(_scenarios[place], order.Settings)
             .StepsAsync(subject, step => _tally.Announce("step", CapacityReport.EarlyStep(step)), cancellation);
         Task<ScenarioContrast?> contrast = _scenarios.Count < 2 || study.Scenarios[0].Knee is not { Mid: > 0 } knee
-            ? Task.FromResult<ScenarioContrast?>(null) : new ContrastStudy(ProbesFor(ProbePurpose.Contrast), study.Conditions)
+            ? Task.FromResult<ScenarioContrast?>(null) : new ContrastStudy(ProbesFor(ProbePurpose.Contrast), order.Settings)
                 .FindAsync(_scenarios[0], knee.Mid, _scenarios[Math.Max(1, place)], cancellation);
         Task<StudyCase[]> cases = new CaseStudy(_scenarios[place], subject, order.Settings, ProbesFor(ProbePurpose.Cases))
             .FindAsync(order.Questions, row => _tally.Announce("case", CapacityReport.EarlyCase(row)), cancellation);
