@@ -12,7 +12,9 @@ internal static class KnownAnswer
     /// seconds.</summary>
     /// <param name="keys">Keys of the scenario, as YAML; they replace keys of the common part.</param>
     /// <param name="serviceLevel">Comma-separated conditions.</param>
-    public static Task<ScenarioCapacity> FindAsync(string keys, string serviceLevel = "finality.p95 < 200ms, lost == 0", bool isThorough = false)
+    /// <param name="isThorough">Whether even a plain bottleneck is proved by experiment.</param>
+    public static Task<ScenarioCapacity> FindAsync(
+        string keys, string serviceLevel = "finality.p95 < 200ms, lost == 0", bool isThorough = false)
     {
         ExperimentDefinition experiment = Scenario(keys);
         Threshold[] conditions = [.. serviceLevel.Split(',').Select(Condition)];

@@ -64,8 +64,8 @@ public sealed class SimulatedKneeTests
     {
         var settings = new CapacitySettings(DefaultServiceLevel.Standard.Conditions, 1) { IsThorough = true };
 
-        ScenarioCapacity found =
-            await new ScenarioSearch(new SimulatedRunner(), settings, SampleRun.Network(200), new ProbeLog()).FindAsync(CancellationToken.None);
+        ScenarioCapacity found = await new ScenarioSearch(new SimulatedRunner(), settings, SampleRun.Network(200), new ProbeLog())
+            .FindAsync(CancellationToken.None);
 
         Assert.Equal("apply", found.Gains[0].Resource);
         Assert.InRange(found.Gains[0].Gain, 0.21, 0.29);
