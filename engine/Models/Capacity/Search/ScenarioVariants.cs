@@ -41,14 +41,21 @@ internal sealed class ScenarioVariants(
     public Task<KneeBracket[]> SeedsAsync() => Task.WhenAll(settings.SeedsFor(scenario, _knee, IsRange).Skip(1)
         .Select(seed => KneeAsync(ProbePurpose.Seeds, scenario, seed, SeedResolution)));
 
-    /// <summary>Proves the bottleneck; null if the knee is a range, or if the ceilings leave no doubt and the study is not
-    /// thorough.</summary>
+    /// <summary>Finds the bottleneck; null if the knee is a range. A plain one is proved only in a thorough study.</summary>
     /// <param name="ceilings">The ceilings of the scenario, lowest first.</param>
     /// <param name="refused">The probe at the lowest rate above the knee that was not sustained.</param>
-    public async Task<LimitFinding?> LimitAsync(IReadOnlyList<Ceiling> ceilings, Probe? refused) =>
-        IsRange || (!settings.IsThorough && LimitCandidates.IsPlain(ceilings, _knee, refused)) ? null
-        : await new LimitProof(relaxed => KneeAsync(ProbePurpose.Limit, relaxed, _seed, GainResolution))
+    public async Task<LimitFinding?> LimitAsync(IReadOnlyList<Ceiling> ceilings, Probe? refused)
+    {
+        if (IsRange)
+            return null;
+        if (!settings.IsThorough && LimitCandidates.IsPlain(ceilings, _knee, refused))
+        {
+            var lowest = LimitingResource.Of(LimitCandidates.Individual(ceilings)[0], _knee);
+            return new LimitFinding([], new KneeLimit(LimitKind.Resource, [lowest], refused!.Reason));
+        }
+        return await new LimitProof(relaxed => KneeAsync(ProbePurpose.Limit, relaxed, _seed, GainResolution))
             .FindAsync(scenario, ceilings, _knee, refused).ConfigureAwait(false);
+    }
 
     /// <summary>The further curves, if the settings ask for them.</summary>
     public async Task<CapacityCurve[]> CurvesAsync() =>
