@@ -29,7 +29,7 @@ public sealed class KneeSearch(LoadProbe probe, ProbeLog log, double resolution)
     /// <summary>The resolution of a knee that a study states, unless it is thorough. Seeds differ by about this much.</summary>
     public const double UsualResolution = 1.03;
 
-    /// <summary>The resolution for designs that a study proposes. The error of the model is twice as large.</summary>
+    /// <summary>The resolution for designs that a study proposes. The error of the model is larger.</summary>
     public const double DesignResolution = 1.05;
 
     /// <summary>The factor between the two ends of a range around undecided loads.</summary>

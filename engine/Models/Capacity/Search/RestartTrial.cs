@@ -27,8 +27,8 @@ internal sealed class RestartTrial(
     /// <summary>The trial waits no longer for a checkpoint, so it is optimistic for longer intervals.</summary>
     private static readonly Duration ReplayMax = Duration.FromSeconds(60);
 
-    /// <summary>The most time whose log a node replays when it starts: that since its last whole checkpoint. Records bring checkpoints
-    /// forward, and leave little to replay.</summary>
+    /// <summary>How far back a node may have to replay its log when it starts, which is to its last whole checkpoint. Records bring
+    /// checkpoints forward, and leave little to replay.</summary>
     private Duration Replayed =>
         design.Storage is { WritesWholeCheckpoints: true, CheckpointInterval: { } interval } && !design.RecordLimits().HasRecords
             ? Duration.Min(interval, ReplayMax) : Duration.Zero;
@@ -74,8 +74,8 @@ internal sealed class RestartTrial(
         return await FailureAfterAsync(RecoverySecondsMax, tps, cancellation).ConfigureAwait(false);
     }
 
-    /// <summary>The seconds in which the spare capacity works off the load of some time; null if that is over half of the time
-    /// allowed.</summary>
+    /// <summary>The seconds in which the spare capacity makes up for the time that a node has missed; null if that is over half of
+    /// the time allowed.</summary>
     private double? QuickRecovery(double tps, Duration missed)
     {
         double catchingUp = tps < highest ? missed.Seconds * tps / (highest - tps) : double.PositiveInfinity;
