@@ -15,9 +15,10 @@ public sealed class OtlpExportTests
         await using RunningEndpoints node = await RunningEndpoints.StartAsync(new FakeNodeView(NodeId.Slim(6)) { Reading = Reading },
             new EndpointSettings { OtlpEndpoint = collector.Address, OtlpInterval = TimeSpan.FromMilliseconds(100) });
 
-        string body = await collector.WaitForAsync("/v1/metrics", "aurigraph_transactions_committed_total", "slim-6");
+        // An export that overlaps the start of the node can lack a metric, so this waits for one that has them all.
+        string body = await collector.WaitForAsync("/v1/metrics", [.. NodeMetrics.All.Select(m => m.Name)]);
 
-        Assert.All(NodeMetrics.All, m => Assert.Contains(m.Name, body));
+        Assert.Contains("slim-6", body);
         Assert.Contains("aurigraph_finality_seconds_bucket", body);
     }
 
