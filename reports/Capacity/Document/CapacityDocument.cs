@@ -148,7 +148,8 @@ public static partial class CapacityDocument
         ["gains"] = List(scenario.Gains, g => new JsonObject { ["resource"] = g.Resource, ["factor"] = Number(g.Factor),
             ["kneeTps"] = Number(g.Knee), ["gain"] = Number(g.Gain) }),
         ["inputs"] = List(scenario.Inputs, i => new JsonObject { ["input"] = i.Input, ["value"] = i.Value, ["uncertainty"] =
-            Number(i.Uncertainty), ["kneeWhenDear"] = Number(i.KneeWhenDear), ["kneeWhenCheap"] = Number(i.KneeWhenCheap) }),
+            Number(i.Uncertainty), ["kneeWhenDear"] = Number(i.KneeWhenDear), ["kneeWhenCheap"] = Number(i.KneeWhenCheap),
+            ["simulated"] = i.IsSimulated }),
         ["drawn"] = scenario.Drawn is { } drawn ? Of(drawn) : null,
         ["containerLossGapMs"] = Number(scenario.ContainerLossGapMs),
         ["containerLossRecovered"] = scenario.ContainerLossGapMs is { } gap ? double.IsFinite(gap) : null,

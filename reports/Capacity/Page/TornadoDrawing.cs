@@ -13,7 +13,8 @@ internal static class TornadoDrawing
 
     /// <summary>Returns the chart.</summary>
     public static Chart Of(ScenarioView scenario) => new(CapacityFindings.Tornado(scenario),
-        $"Knee of {scenario.Label} when one input moves through its 90 % range, TPS", narrow => Draw(scenario, narrow));
+        $"Knee of {scenario.Label} when one input moves through its 90 % range, TPS"
+            + (scenario.Capacity.Inputs.All(input => input.IsSimulated) ? "" : " (calculated)"), narrow => Draw(scenario, narrow));
 
     private static SvgCanvas Draw(ScenarioView scenario, bool narrow)
     {

@@ -45,15 +45,16 @@ internal sealed class CapacityArguments
     private readonly Option<string> _seeds = new("--seeds")
     {
         Description = $"Searches for the highest load with this many seeds, from 1 to {CapacitySettings.SeedsMax}, and simulates the " +
-            $"same number of random samples of the uncertain inputs. By default there are {StudyRequest.SeedsDefault} seeds, and " +
-            "only the first gets a full search.",
+            "same number of random samples of the uncertain inputs. By default, one seed gets a full search. If formulas do not " +
+            $"explain its result, {StudyRequest.SeedsDefault - 1} more get a rough one.",
         HelpName = "N",
     };
 
     private readonly Option<bool> _thorough = new("--thorough")
     {
-        Description = "Finds each highest load by bisection, with a resolution of 0.75 % instead of 3 %, and simulates what is " +
-            "otherwise calculated. Takes several times as long. With --live, all nodes run instead of a slice.",
+        Description = "Finds each highest load by bisection, with a resolution of 0.75 % instead of 3 %. Also simulates other " +
+            "seeds, the bottleneck, the usual cases and the claims. Takes several times as long. With --live, all nodes run instead of " +
+            "a slice.",
     };
 
     private readonly Option<bool> _curves = new("--curves")

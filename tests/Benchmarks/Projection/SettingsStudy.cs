@@ -134,5 +134,5 @@ internal sealed class SettingsStudy : IProbeRunner
         return (await RunAsync(plain, CancellationToken.None).ConfigureAwait(false)).Thresholds.All(threshold => threshold.Passed);
     }
 
-    private LoadProbe Probe() => new(this, Level);
+    private Trial Probe() => new(this, Level);
 }

@@ -48,8 +48,8 @@ public sealed class DrawnKneeTests(ITestOutputHelper output)
 
     private static async Task<SteadyVerdict> PlainRunAsync(ExperimentDefinition design, Threshold[] level, double rate)
     {
-        SteadyRun run = await new SteadyRunner(new SimulatedRunner())
-            .RunAsync(design, rate, design.Seed + 1_000, design.Warmup, Duration.FromSeconds(60), level, CancellationToken.None);
+        SteadyRun run = await new Trial(new SimulatedRunner(), level).MeasureAsync(
+            design with { Seed = design.Seed + 1_000 }, rate, design.Warmup, Duration.FromSeconds(60), EarlyEnd.Never, default);
         RunResult result = run.Result;
         Assert.Empty(result.Safety.Violations);
         return SteadyState.Judge(run.Experiment, result);

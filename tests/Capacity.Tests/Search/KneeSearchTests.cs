@@ -181,17 +181,17 @@ public sealed class KneeSearchTests
             Thresholds = [new ThresholdOutcome("finality.p99 < 500ms", 400, true, false)],
             FinalityCurve = [new(0, 10), new(Math.Max(1, 100 - percentLateAt(result.Throughput.OfferedTps)), 500), new(100, 900)],
         };
-        var probe = new LoadProbe(new ScriptedRunner(_ => 1e6, Late), WithRareCalls.Thresholds);
+        var probe = new Trial(new ScriptedRunner(_ => 1e6, Late), WithRareCalls.Thresholds);
         return new KneeSearch(probe, log, KneeSearch.UsualResolution).FindAsync(WithRareCalls, 1, guess, CancellationToken.None);
     }
 
     private static Task<FoundKnee> ConfirmAsync(ScriptedRunner runner, double load, double ceiling) =>
-        new KneeSearch(new LoadProbe(runner, []), new ProbeLog(), KneeSearch.DesignResolution) { Confirms = true, Ceiling = ceiling }
+        new KneeSearch(new Trial(runner, []), new ProbeLog(), KneeSearch.DesignResolution) { Confirms = true, Ceiling = ceiling }
             .FindAsync(Scenario, 1, load, CancellationToken.None);
 
     private static Task<FoundKnee> FindAsync(ScriptedRunner runner, double guess, double resolution = KneeSearch.UsualResolution,
         double lowest = 1, double highest = 1e6, bool isThorough = false) =>
-        new KneeSearch(new LoadProbe(runner, []), new ProbeLog(), resolution)
+        new KneeSearch(new Trial(runner, []), new ProbeLog(), resolution)
         {
             Lowest = lowest,
             Highest = highest,

@@ -41,12 +41,14 @@ public sealed class SimulatedKneeTests
         }
     }
 
-    [Fact]
-    public async Task An_uncertainty_of_a_quarter_widens_the_interval_by_about_a_quarter()
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task An_uncertainty_of_a_quarter_widens_the_interval_by_about_a_quarter(bool asksForSeeds)
     {
         ScenarioReading reading = SampleRun.Reading(200, "costs.applyPerTransaction={value: 200us, uncertainty: 25%}");
         var draws = new DrawStudy(reading.Draws!, new SharedDimensions([reading.Draws!]), 1);
-        var settings = new CapacitySettings(DefaultServiceLevel.Standard.Conditions, 5);
+        var settings = new CapacitySettings(DefaultServiceLevel.Standard.Conditions, 5) { SearchesEachSeed = asksForSeeds };
 
         ScenarioCapacity found = await new ScenarioSearch(new SimulatedRunner(), settings, reading.Experiment!, new ProbeLog(), draws)
             .FindAsync(CancellationToken.None);
@@ -55,6 +57,7 @@ public sealed class SimulatedKneeTests
         Assert.InRange(found.Knee.High, Known * 1.1, Known * 1.25 * 1.06);
         InputEffect effect = Assert.Single(found.Inputs);
         Assert.Equal("costs.applyPerTransaction", effect.Input);
+        Assert.Equal((asksForSeeds, asksForSeeds ? 4 : 0), (effect.IsSimulated, found.OtherSeeds.Count));
         Assert.InRange(effect.KneeWhenDear, Known / 1.25 * 0.96, Known / 1.25 * 1.03);
         Assert.InRange(effect.KneeWhenCheap, Known * 1.25 * 0.96, Known * 1.25 * 1.03);
     }
@@ -80,6 +83,17 @@ public sealed class SimulatedKneeTests
 
         Assert.Empty(found.Gains);
         Assert.Equal("apply", Assert.Single(found.Limit!.Resources).Resource);
+    }
+
+    [Fact]
+    public async Task A_knee_that_no_ceiling_explains_is_simulated_with_other_seeds()
+    {
+        var search = new ScenarioSearch(
+            new ScriptedRunner(_ => Known / 2), new CapacitySettings([], 3), SampleRun.Network(200), new ProbeLog());
+
+        ScenarioCapacity found = await search.FindAsync(CancellationToken.None);
+
+        Assert.Equal([found.Experiment.Seed + 1, found.Experiment.Seed + 2], found.OtherSeeds);
     }
 
     [Fact]

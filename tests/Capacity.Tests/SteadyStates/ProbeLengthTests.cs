@@ -56,8 +56,8 @@ public sealed class ProbeLengthTests
             "workload.mix=[{ name: issue, share: 100%, records: { creates: 1, size: 1KB } }]");
         var runner = new ScriptedRunner(simulated => simulated.Workload.Accounts.AddedRecords < 300_000 ? 1e6 : 0);
 
-        (Study.Probe below, SteadyRun run) = await new LoadProbe(runner, []).RunAsync(design, 990, 1, CancellationToken.None);
-        Study.Probe above = await new LoadProbe(runner, []).AskAsync(design, 1_010, 1, CancellationToken.None);
+        (Study.Probe below, SteadyRun run) = await new Trial(runner, []).RunAsync(design, 990, 1, CancellationToken.None);
+        Study.Probe above = await new Trial(runner, []).AskAsync(design, 1_010, 1, CancellationToken.None);
 
         Assert.Equal((true, false), (below.IsSustained, above.IsSustained));
         Assert.Equal(0, run.Experiment.Workload.Accounts.AddedRecords);

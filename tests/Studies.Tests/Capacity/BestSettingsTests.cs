@@ -56,6 +56,26 @@ public sealed class BestSettingsTests
     }
 
     [Fact]
+    public void Formulas_widen_a_window_that_holds_too_little_of_the_load()
+    {
+        Assert.DoesNotContain("network.window", Peaks(Load("network.window=64MB")).MaxBy(peak => peak.Score)!.Id, StringComparison.Ordinal);
+        Assert.Contains("network.window", Peaks(Load("network.window=256KB")).MaxBy(peak => peak.Score)!.Id, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    [Trait("Category", "slow")]
+    public async Task A_thorough_study_finds_the_knee_of_the_best_settings_to_3_percent()
+    {
+        var probes = new SimulatedProbes(2, null);
+        ScenarioCapacity found = await new DesignJudge(probes, Settings, Load().Experiment, new ProbeLog()).JudgeAsync(default);
+
+        BestSettings? best = await new BetterDesigns(Load(), Settings with { IsThorough = true }, probes).SettingsAsync(found, default);
+
+        Probe refused = best!.Judged!.Probes.First(probe => !probe.IsSustained);
+        Assert.InRange(Math.Min(refused.Rate, refused.KeptUpTps ?? refused.Rate) / best.Judged.Knee!.Mid, 0.97, 1.033);
+    }
+
+    [Fact]
     public async Task A_restart_is_tried_when_the_most_log_must_be_replayed()
     {
         // The contract allows 1,000 TPS. At 700, three seconds are caught up in seven, but a further 20 s of the log take over a minute.

@@ -32,7 +32,7 @@ public sealed class FarLeaderTests
     public async Task A_probe_judges_finality_with_the_slowest_leader_whatever_its_seed(int limitMs, bool isSustained)
     {
         ExperimentDefinition design = DrawnNeed.Read(ThreeRegions, [$"thresholds=[finality.p95 < {limitMs}ms]"]).Experiment;
-        var probe = new LoadProbe(new SimulatedProbes(1, null), design.Thresholds);
+        var probe = new Trial(new SimulatedProbes(1, null), design.Thresholds);
 
         for (ulong seed = 1; seed <= 4; seed++)
         {
@@ -46,7 +46,7 @@ public sealed class FarLeaderTests
     {
         // A vote takes 90 ms between Europe and America, and at least 150 ms from Asia.
         ExperimentDefinition design = DrawnNeed.Read(ThreeRegions, ["consensus={electionTimeout: 120ms, heartbeat: 30ms}"]).Experiment;
-        var probe = new LoadProbe(new SimulatedProbes(1, null), []);
+        var probe = new Trial(new SimulatedProbes(1, null), []);
 
         for (ulong seed = 1; seed <= 3; seed++)
             Assert.InRange((await probe.AskAsync(design, 500, seed, CancellationToken.None)).Finality.P50!.Value, 180, 300);

@@ -61,6 +61,17 @@ public sealed class StudyRunTests : IDisposable
     }
 
     [Fact]
+    public void A_question_has_its_calculated_answer_before_the_first_run()
+    {
+        using var interrupt = new CancellationTokenSource();
+        StudyRequest asking = Order with { Questions = [new("costs.applyPerTransaction=1ms")] };
+
+        StudyRun.Execute(asking, [Load()], new EndlessJobs(1, interrupt.Cancel), _said, null, interrupt.Token);
+
+        Assert.Matches(@"^bound text="".*costs\.applyPerTransaction=1ms.*: at most (1,000|99\d) TPS as planned\.""$", _said.Lines[1]);
+    }
+
+    [Fact]
     public void Progress_is_complete_only_when_the_study_ends()
     {
         using var tally = new ProbeCounter(_said, null, ["slow"], Settings);

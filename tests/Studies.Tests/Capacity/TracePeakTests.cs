@@ -29,7 +29,7 @@ public sealed class TracePeakTests
     [InlineData(10)]
     public async Task A_mean_is_sustained_only_if_its_peak_is_wherever_that_lies(int second)
     {
-        var probe = new LoadProbe(new SimulatedProbes(1, null), DefaultServiceLevel.Standard.Conditions);
+        var probe = new Trial(new SimulatedProbes(1, null), DefaultServiceLevel.Standard.Conditions);
 
         Probe light = await probe.AskAsync(WithPeakAt(second), 100, 1, CancellationToken.None);
         Probe heavy = await probe.AskAsync(WithPeakAt(second), 300, 1, CancellationToken.None);
@@ -54,7 +54,7 @@ public sealed class TracePeakTests
     public async Task A_peak_that_ends_before_its_queue_breaks_the_limit_is_sustained()
     {
         // The peak brings 1,100 TPS for two seconds, which leaves a queue of about a quarter of a second.
-        var probe = new LoadProbe(new SimulatedProbes(1, null), [new("finality.p95 < 1s", "finality.p95", "<", 1_000)]);
+        var probe = new Trial(new SimulatedProbes(1, null), [new("finality.p95 < 1s", "finality.p95", "<", 1_000)]);
 
         Assert.True((await probe.AskAsync(WithPeakAt(6), 220, 1, CancellationToken.None)).IsSustained);
     }

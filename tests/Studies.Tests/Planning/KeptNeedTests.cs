@@ -86,7 +86,7 @@ public sealed class KeptNeedTests
         ExperimentDefinition scenario = Load(Plain, Netting, "batching.maxDelay=150ms", "consensus.heartbeat=200ms",
             "consensus.electionTimeout=2s", "storage={ state: memory, checkpointInterval: 5s }").Experiment;
 
-        Probe answer = await new LoadProbe(new SimulatedProbes(1, null), [P99]).AskAsync(scenario, tps, 1, CancellationToken.None);
+        Probe answer = await new Trial(new SimulatedProbes(1, null), [P99]).AskAsync(scenario, tps, 1, CancellationToken.None);
 
         Assert.True(isSustained == answer.IsSustained, answer.Reason);
     }

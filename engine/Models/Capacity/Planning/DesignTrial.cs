@@ -61,7 +61,7 @@ public sealed record DesignTrial(
     /// <summary>The first part of <see cref="RunAsync"/>: the run without faults.</summary>
     public static async Task<DesignTrial> WholeAsync(IProbeRunner runner, ExperimentDefinition design, PlanTarget target, PlanRules rules)
     {
-        (Study.Probe probe, SteadyRun run) = await new LoadProbe(runner, target.ServiceLevel)
+        (Study.Probe probe, SteadyRun run) = await new Trial(runner, target.ServiceLevel)
             .RunAsync(design, target.Tps, design.Seed, rules.Deadline).ConfigureAwait(false);
         string? failure = probe.IsSustained ? null : probe.Reason;
         HorizonVerdict? horizon = failure is not null ? null

@@ -25,6 +25,11 @@ internal static class FlowLimits
         });
     }
 
+    /// <summary>The share of a connection's window that a rate needs so that nodes do not fall out of the committed stream, by the rule
+    /// of <see cref="WithRoomForQueues"/>; 0 if the costs are not those of this node.</summary>
+    public static double WindowUse(ExperimentDefinition design, double tps) =>
+        design.Costs.Node.IsStated ? tps * design.TransactionBytes * SearchConstants.WindowSeconds / 2 / design.Network.Window.Bytes : 0;
+
     /// <summary>Lets batches close by their timer and not by their count, even if one node admits the whole rate.</summary>
     public static Design WithRoomInBatches(Design design, double tps) => design.With(e =>
         tps * e.Batching.MaxDelay.Seconds is var arriving && arriving <= e.Batching.MaxTransactions ? e

@@ -1,5 +1,6 @@
 using Aurigraph.Capacity.Search;
 using Aurigraph.Experiment;
+using Aurigraph.Experiment.Faults;
 using Aurigraph.Measurement;
 using Aurigraph.Units;
 
@@ -21,7 +22,7 @@ internal sealed class LossRuns(IProbeRunner runner, SteadyRun whole, PlanTarget 
     private readonly Duration _recovery =
         Duration.FromSeconds(Math.Ceiling(4 + (6 * whole.Experiment.Consensus.ElectionTimeoutMax.Seconds)));
 
-    private readonly FaultProbe _probe = new(runner, whole.Experiment, whole.Quiet);
+    private readonly Duration _at = whole.Quiet + DesignTrial.Warmup;
 
     /// <summary>Loses one unit of each kind. A design with little headroom needs long to work off its backlog, so it gets a second, longer
     /// chance. Whether it then recovers at all can depend on the instant of the loss, so it must also do so with other seeds.</summary>
@@ -40,7 +41,7 @@ internal sealed class LossRuns(IProbeRunner runner, SteadyRun whole, PlanTarget 
     /// <summary>The unit of the leader, and one of each kind among the others that vote or admit.</summary>
     private IEnumerable<string> Victims()
     {
-        NodeId leader = whole.Result.Leaders.Last(l => l.StartMs <= _probe.At.Milliseconds || l == whole.Result.Leaders[0]).Leader;
+        NodeId leader = whole.Result.Leaders.Last(l => l.StartMs <= _at.Milliseconds || l == whole.Result.Leaders[0]).Leader;
         IGrouping<string, NodeId> leading = Tolerance.Units(whole.Experiment, unit).First(u => u.Contains(leader));
         return Tolerance.Kinds(Tolerance.Without(whole.Experiment, leading), unit).Select(u => u.Key).Prepend(leading.Key);
     }
@@ -60,9 +61,10 @@ internal sealed class LossRuns(IProbeRunner runner, SteadyRun whole, PlanTarget 
         ExperimentDefinition design = whole.Experiment;
         if (design.Workload.FailsOver && Admits(victim))
             recovery += GatewayChecks.FailoverDelay * design.Live.Slowdown;
-        (RunResult result, string? failure) =
-            await _probe.RunAsync(target, design.Seed + seedOffset, victim, outage: null, recovery, cancellation).ConfigureAwait(false);
-        IEnumerable<double> gaps = result.Standstills.Where(s => s.EndMs > _probe.At.Milliseconds).Select(s => s.EndMs - s.StartMs);
+        var crash = new Crash(whole.Quiet, new CrashFault(_at, victim, null, null, null), recovery);
+        (RunResult result, string? failure) = await new Trial(runner, target.Conditions)
+            .ThroughAsync(design with { Seed = design.Seed + seedOffset }, target.Tps, crash, cancellation).ConfigureAwait(false);
+        IEnumerable<double> gaps = result.Standstills.Where(s => s.EndMs > _at.Milliseconds).Select(s => s.EndMs - s.StartMs);
         return new LossTrial(victim, gaps.DefaultIfEmpty().Max(), recovery, result, failure);
     }
 }

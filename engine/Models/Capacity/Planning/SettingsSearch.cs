@@ -27,13 +27,14 @@ public sealed class SettingsSearch(
     /// and gains less than the resolution.</summary>
     private const double CeilingShare = 0.96;
 
-    private const double FirstShare = 0.9;
-
     /// <summary>Keys that keep their values; see <see cref="PlanRules.Fixed"/>.</summary>
     public IReadOnlyList<string> Fixed { get; init; } = [];
 
     /// <summary>How long a load must hold; see <see cref="CapacitySettings.Horizon"/>.</summary>
     public Duration? Horizon { get; init; }
+
+    /// <summary>Whether the winner's knee is searched like that of a scenario. Otherwise its load from the contest is confirmed.</summary>
+    public bool SearchesWinner { get; init; }
 
     /// <summary>Whether cores and memory may move between containers; see <see cref="Division"/>.</summary>
     public bool Divides { get; init; }
@@ -103,7 +104,7 @@ public sealed class SettingsSearch(
             if (read(next.Changes) is not { } experiment)
                 continue;
             // A challenger usually loses, and one probe at the load to beat shows that.
-            double guess = best is null && lucky is null ? FirstShare * next.Score / TracePeak.Factor(experiment.Workload) : toBeat / 2;
+            double guess = best is null && lucky is null ? next.TimelyTps / TracePeak.Factor(experiment.Workload) : toBeat / 2;
             if (await KneeAsync(experiment, guess, toBeat, next.CeilingTps, cancellation).ConfigureAwait(false) is not { } higher)
                 continue;
             (best, toBeat) = (new Winner(next, experiment, higher), Lead * higher);
@@ -119,7 +120,7 @@ public sealed class SettingsSearch(
     private async Task<double?> KneeAsync(
         ExperimentDefinition candidate, double guess, double lowest, double ceiling, CancellationToken cancellation)
     {
-        var probe = new LoadProbe(runner, serviceLevel) { Care = ProbeCare.Rough };
+        var probe = new Trial(runner, serviceLevel) { Care = ProbeCare.Rough };
         var search = new KneeSearch(probe, new ProbeLog(), KneeSearch.DesignResolution)
         {
             Lowest = Math.Max(lowest, ceiling / 100),
@@ -138,6 +139,7 @@ public sealed class SettingsSearch(
             Expected = winner.Knee,
             LowestOfInterest = Lead * knee,
             IsAdvised = true,
+            Confirms = !SearchesWinner,
         };
         return new Confirmed(judge, await judge.HighestAsync(cancellation).ConfigureAwait(false));
     }

@@ -154,8 +154,10 @@ internal sealed class SettingsSpace
             .FirstOrDefault(tps => IsTimely(experiment, tps));
         if (timely <= 0)
             return null;
-        double crowding = CeilingLadder.Overloads(experiment, timely, NoticeableUse).Sum(resource => Math.Pow(resource.Use, Sharpness));
-        return candidate with { CeilingTps = ceiling, Score = timely / Math.Pow(Math.Max(1, crowding), 1 / Sharpness) };
+        double crowding = CeilingLadder.Overloads(experiment, timely, NoticeableUse).Select(resource => resource.Use)
+            .Append(FlowLimits.WindowUse(experiment, timely)).Sum(use => Math.Pow(use, Sharpness));
+        double score = timely / Math.Pow(Math.Max(1, crowding), 1 / Sharpness);
+        return candidate with { CeilingTps = ceiling, TimelyTps = timely, Score = score };
     }
 
     private bool IsTimely(ExperimentDefinition experiment, double tps)

@@ -33,6 +33,9 @@ public sealed record CapacitySettings(IReadOnlyList<Threshold> Conditions, int S
     /// <summary>How long a load must hold; null to look <see cref="Horizons.Horizon.DefaultFor"/> ahead and only warn.</summary>
     public Duration? Horizon { get; init; }
 
+    /// <summary>Whether the user has asked for runs with other seeds and inputs.</summary>
+    internal bool SimulatesVariants => IsThorough || SearchesEachSeed;
+
     /// <summary>The care of the probes that find the knee of a design.</summary>
     internal ProbeCare Care => IsThorough ? ProbeCare.Thorough : ProbeCare.Usual;
 
@@ -43,16 +46,7 @@ public sealed record CapacitySettings(IReadOnlyList<Threshold> Conditions, int S
     public IEnumerable<ulong> Seeds(ExperimentDefinition scenario) =>
         Enumerable.Range(0, SeedCount).Select(i => unchecked(scenario.Seed + (ulong)i));
 
-    /// <summary>The seeds with which a knee is simulated: only the first if <see cref="IsBeyondDoubt"/>, or if its range already
-    /// covers chance.</summary>
-    /// <param name="scenario">The scenario.</param>
-    /// <param name="knee">Its knee with the first seed, transactions per second.</param>
-    /// <param name="isRange">Whether rare calls have left the loads above it undecided.</param>
-    public IEnumerable<ulong> SeedsFor(ExperimentDefinition scenario, double knee, bool isRange = false) =>
-        IsBeyondDoubt(scenario, knee) || (isRange && !SearchesEachSeed) ? [FirstSeed(scenario)] : Seeds(scenario);
-
-    /// <summary>If the planned load is ten times the knee, no other seed and no correction of a formula changes the verdict. Unless the
-    /// user asked for them, the knee is then not simulated again, and the effects of uncertain inputs are only calculated.</summary>
+    /// <summary>If the planned load is ten times the knee, no other seed and no correction of a formula changes the verdict.</summary>
     internal bool IsBeyondDoubt(ExperimentDefinition scenario, double knee) =>
-        !IsThorough && !SearchesEachSeed && knee > 0 && scenario.Workload.PeakRate >= BeyondDoubtFactor * knee;
+        !SimulatesVariants && knee > 0 && scenario.Workload.PeakRate >= BeyondDoubtFactor * knee;
 }

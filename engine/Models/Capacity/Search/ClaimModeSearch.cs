@@ -37,7 +37,7 @@ public static class ClaimModeSearch
             }
             if (!settings.IsThorough)
                 return [.. steps, new ClaimModeAnswer($"{step.Text} (no ceiling rules the claim out; not simulated)", null)];
-            Probe answer = await new LoadProbe(runner.For(ProbePurpose.Claims), settings.Conditions)
+            Probe answer = await new Trial(runner.For(ProbePurpose.Claims), settings.Conditions)
                 .AskAsync(step.Experiment, claimed, settings.FirstSeed(step.Experiment), cancellation).ConfigureAwait(false);
             log.Add(step.Experiment, answer);
             steps.Add(answer.IsSustained

@@ -35,9 +35,11 @@ public sealed class DesignJudge(IProbeRunner runner, CapacitySettings settings, 
     /// <summary>No lower load is searched, transactions per second; null to go down to an almost idle network.</summary>
     public double? LowestOfInterest { get; init; }
 
-    /// <summary>Whether a study advises the design. Its <see cref="Expected"/> load has then passed in a contest, and is only
-    /// confirmed. Any other design gets no restart if it misses its planned load beyond doubt.</summary>
+    /// <summary>Whether a study advises the design. Any other gets no restart if it misses its planned load beyond doubt.</summary>
     public bool IsAdvised { get; init; }
+
+    /// <summary>Whether the <see cref="Expected"/> load has passed in a contest, and is only confirmed.</summary>
+    public bool Confirms { get; init; }
 
     /// <summary>The ceilings, lowest first.</summary>
     internal IReadOnlyList<Ceiling> Ceilings => _ceilings.Value;
@@ -89,13 +91,13 @@ public sealed class DesignJudge(IProbeRunner runner, CapacitySettings settings, 
     /// <summary>The second step: the knee.</summary>
     internal async Task<FoundKnee> HighestAsync(CancellationToken cancellation)
     {
-        var probe = new LoadProbe(runner.For(ProbePurpose.Knee), settings.Conditions) { Care = settings.Care };
-        double resolution = settings.IsThorough ? ThoroughResolution : IsAdvised ? KneeSearch.DesignResolution : KneeSearch.UsualResolution;
+        var probe = new Trial(runner.For(ProbePurpose.Knee), settings.Conditions) { Care = settings.Care };
+        double resolution = settings.IsThorough ? ThoroughResolution : Confirms ? KneeSearch.DesignResolution : KneeSearch.UsualResolution;
         var search = new KneeSearch(probe, log, resolution)
         {
             IsThorough = settings.IsThorough,
-            Confirms = IsAdvised,
-            Ceiling = IsAdvised ? Bound : null,
+            Confirms = Confirms,
+            Ceiling = Confirms ? Bound : null,
             Lowest = Math.Max(Lowest, LowestOfInterest ?? 0),
             Highest = Math.Min(ScenarioSearch.RateMax, Bound * TracePeak.Factor(design.Workload) * 4),
         };
@@ -132,7 +134,7 @@ public sealed class DesignJudge(IProbeRunner runner, CapacitySettings settings, 
     /// <summary>A rough probe may not say that a design carries no load.</summary>
     private async Task<Probe> AskIdleAsync(CancellationToken cancellation)
     {
-        var probe = new LoadProbe(runner.For(ProbePurpose.Idle), settings.Conditions);
+        var probe = new Trial(runner.For(ProbePurpose.Idle), settings.Conditions);
         ulong seed = settings.FirstSeed(design);
         Probe answer = await (probe with { Care = ProbeCare.Rough }).AskAsync(design, Lowest, seed, cancellation).ConfigureAwait(false);
         if (!answer.IsSustained)
@@ -185,7 +187,8 @@ public sealed class DesignJudge(IProbeRunner runner, CapacitySettings settings, 
         string ended = refused?.Reason ?? "";
         bool isOfService = first.Undecided is not null || refused?.Outcome == SteadyOutcome.MissesServiceLevel;
         return (first.Undecided is null ? knee : first.Bracket.Refused) >= LimitingShareMin * Bound
-            ? new KneeLimit(LimitKind.Resource, [LimitingResource.Of(Ceilings[0], knee * TracePeak.Factor(design.Workload))], ended)
+            && LimitCandidates.Individual(Ceilings) is [var lowest, ..]
+            ? new KneeLimit(LimitKind.Resource, [LimitingResource.Of(lowest, knee * TracePeak.Factor(design.Workload))], ended)
             : new KneeLimit(isOfService ? LimitKind.ServiceLevel : LimitKind.Unproven, [], ended);
     }
 

@@ -30,7 +30,7 @@ internal static class HorizonProbe
             // Below the knee, a run needs time to show what grows, but few transactions.
             double transactions = (settings.IsThorough ? settings.Care : ProbeCare.Rough).Transactions;
             ProbeCare care = settings.Care with { Transactions = transactions, JudgesRareCalls = false };
-            (Probe probe, SteadyRun run) = await new LoadProbe(runner, settings.Conditions) { Care = care }
+            (Probe probe, SteadyRun run) = await new Trial(runner, settings.Conditions) { Care = care }
                 .RunAsync(TracePeak.Even(scenario), planned, settings.FirstSeed(scenario), cancellation).ConfigureAwait(false);
             judged = probe.IsSustained ? run : judged;
         }

@@ -6,7 +6,7 @@ using MathNet.Numerics.Statistics;
 namespace Aurigraph.Capacity.Search;
 
 /// <summary>Finds the knee of a design: the highest load that it sustains. Every simulated capacity of a study comes from this search.
-/// <para>A <see cref="LoadProbe"/> simulates one load until <see cref="SteadyState"/> can say whether it is sustained. The search keeps
+/// <para>A <see cref="Trial"/> simulates one load until <see cref="SteadyState"/> can say whether it is sustained. The search keeps
 /// the highest load that has passed and the lowest that has failed. The knee is the load that passed.</para>
 /// <para>The throughput of an overloaded network is usually about what it can sustain, and an overload shows within seconds. So the search
 /// begins a little above its guess. If that load fails, it tries one just below the throughput that it saw, and ends if that one passes.
@@ -24,7 +24,7 @@ namespace Aurigraph.Capacity.Search;
 /// <param name="probe">Tests one rate.</param>
 /// <param name="log">Records every probe.</param>
 /// <param name="resolution">The factor within which the knee is found; above 1.</param>
-public sealed class KneeSearch(LoadProbe probe, ProbeLog log, double resolution)
+public sealed class KneeSearch(Trial probe, ProbeLog log, double resolution)
 {
     /// <summary>The resolution of a knee that a study states, unless it is thorough. Seeds differ by about this much.</summary>
     public const double UsualResolution = 1.03;

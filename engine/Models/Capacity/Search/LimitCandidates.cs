@@ -1,6 +1,4 @@
 using Aurigraph.Capacity.Ceilings;
-using Aurigraph.Capacity.SteadyStates;
-using Aurigraph.Capacity.Study;
 using Aurigraph.Experiment;
 
 namespace Aurigraph.Capacity.Search;
@@ -12,9 +10,6 @@ internal static class LimitCandidates
     /// <summary>Resources whose ceiling is within this factor of the lowest one may limit together with it. Ceilings and simulation agree
     /// within 5 %, and queueing adds to the difference.</summary>
     private const double NearFactor = 1.15;
-
-    /// <summary>A knee above this share of a ceiling leaves no room for another cause than that resource.</summary>
-    private const double FullShare = 0.9;
 
     private const double EqualTolerance = 0.001;
     private const int CandidatesMax = 3;
@@ -31,15 +26,6 @@ internal static class LimitCandidates
         near.RemoveAll(c => c.Tps > near[0].Tps * NearFactor);
         return near.Count < 2 ? [] : [.. near.Take(CombinedMax)];
     }
-
-    /// <summary>Whether the lowest ceiling is plainly the bottleneck: the knee is close to it, no other is, and the service level did not
-    /// end the load.</summary>
-    /// <param name="ceilings">The ceilings, lowest first.</param>
-    /// <param name="knee">The knee, transactions per second.</param>
-    /// <param name="refused">The probe at the lowest rate above the knee that was not sustained.</param>
-    public static bool IsPlain(IReadOnlyList<Ceiling> ceilings, double knee, Probe? refused) =>
-        refused is { Outcome: not SteadyOutcome.MissesServiceLevel } && Combined(ceilings).Count == 0
-        && ceilings is [var lowest, ..] && knee >= FullShare * lowest.Tps && knee * FullShare <= lowest.Tps;
 
     /// <summary>Removes ceilings that stand for the same hardware. Signature checks are part of the work of the cores, whose ceiling is
     /// always lower. All NICs grow together, and so do all disks, so the lowest of their ceilings represents them. The cores of a

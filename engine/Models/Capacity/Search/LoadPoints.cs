@@ -3,6 +3,8 @@ using Aurigraph.Capacity.Planning;
 using Aurigraph.Capacity.SteadyStates;
 using Aurigraph.Capacity.Study;
 using Aurigraph.Experiment;
+using Aurigraph.Experiment.Faults;
+using Aurigraph.Measurement;
 using Aurigraph.Units;
 
 namespace Aurigraph.Capacity.Search;
@@ -18,6 +20,8 @@ internal sealed class LoadPoints(
 {
     private const double UsualShare = 0.7;
     private static readonly Duration UsualWindowMin = Duration.FromSeconds(2);
+    private static readonly Duration BeforeLoss = Duration.FromSeconds(2);
+    private static readonly Duration AfterLoss = Duration.FromSeconds(8);
     private static readonly double[] CurveShares = [0.25, 0.5, 0.85];
 
     private readonly ulong _seed = settings.FirstSeed(scenario);
@@ -25,7 +29,7 @@ internal sealed class LoadPoints(
     private readonly SteadyRun _sustained = first.Run!;
 
     /// <summary>Runs 70 % of the knee, and then loses a container at that load.</summary>
-    /// <returns>The run, and the gap of <see cref="ContainerLoss.GapAsync"/>.</returns>
+    /// <returns>The run, and the gap of <see cref="GapAsync"/>.</returns>
     public async Task<(LoadPoint Point, double? GapMs)> AtSeventyPercentAsync(CancellationToken cancellation)
     {
         double rate = SteadyLoad.Rounded(_knee * UsualShare);
@@ -33,8 +37,7 @@ internal sealed class LoadPoints(
         var window = Duration.Max(length.Least, UsualWindowMin);
         SteadyRun? brief = settings.IsThorough ? null : await RunAsync(rate, length.Warmup, window, cancellation).ConfigureAwait(false);
         (LoadPoint point, SteadyRun run) = await PointAsync(rate, brief, cancellation).ConfigureAwait(false);
-        var end = new EarlyEnd(AfterRecovery: !settings.IsThorough);
-        return (point, await ContainerLoss.GapAsync(runner, scenario, run, rate, end, cancellation).ConfigureAwait(false));
+        return (point, await GapAsync(run, rate, cancellation).ConfigureAwait(false));
     }
 
     /// <summary>Returns the figures at the knee. Unless the study is thorough, they come from the run that sustained it.</summary>
@@ -47,9 +50,29 @@ internal sealed class LoadPoints(
     /// <summary>Adds only the lowest of those probes.</summary>
     public Task LightAsync(CancellationToken cancellation) => AddAsync(CurveShares[0], cancellation);
 
+    /// <summary>The longest time without finality in milliseconds, when the container of the leader dies and stays down. It is infinite
+    /// if finality does not return, and null if there is no leader.</summary>
+    private async Task<double?> GapAsync(SteadyRun undisturbed, double rate, CancellationToken cancellation)
+    {
+        Duration before = settings.IsThorough ? BeforeLoss : Duration.Zero, at = undisturbed.Experiment.Warmup + before;
+        // Both runs are identical until the crash, so the undisturbed one shows which node leads then.
+        if (undisturbed.Result.Leaders.LastOrDefault(l => l.StartMs <= at.Milliseconds) is not { } leading)
+            return null;
+        Duration warmup = undisturbed.Experiment.Warmup - undisturbed.Quiet;
+        ExperimentDefinition experiment = SteadyLoad.AtWorst(scenario, rate, _seed, undisturbed.Quiet, warmup, before + AfterLoss) with
+        {
+            Faults = [new CrashFault(at, scenario.Deployment.ContainerOf(leading.Leader).Id, null, null, null)],
+            Thresholds = [],
+        };
+        RunResult result = await runner.RunAsync(experiment, new EarlyEnd(AfterRecovery: !settings.IsThorough), cancellation)
+            .ConfigureAwait(false);
+        double gap = result.Steadiness!.LongestGap;
+        return gap >= AfterLoss.Milliseconds ? double.PositiveInfinity : gap;
+    }
+
     private async Task AddAsync(double share, CancellationToken cancellation)
     {
-        var probe = new LoadProbe(runner, settings.Conditions) { Care = first.CareNearby };
+        var probe = new Trial(runner, settings.Conditions) { Care = first.CareNearby };
         log.Add(scenario, await probe.AskAsync(scenario, SteadyLoad.Rounded(_knee * share), _seed, cancellation).ConfigureAwait(false));
     }
 
@@ -64,5 +87,5 @@ internal sealed class LoadPoints(
     }
 
     private Task<SteadyRun> RunAsync(double rate, Duration warmup, Duration window, CancellationToken cancellation) =>
-        new SteadyRunner(runner).RunAsync(scenario, rate, _seed, warmup, window, settings.Conditions, cancellation);
+        new Trial(runner, settings.Conditions).MeasureAsync(scenario, rate, warmup, window, EarlyEnd.Never, cancellation);
 }

@@ -87,22 +87,15 @@ internal sealed class RestartTrial(
     private static bool IsOfWindow(Threshold condition) =>
         condition.Metric.Contains("finality", StringComparison.Ordinal) || condition.Metric.Contains("latency", StringComparison.Ordinal);
 
-    /// <summary>The load starts with one checkpoint, and the leader crashes just before the next, when it has most to replay.</summary>
-    private FaultProbe AtWorstInstant()
-    {
-        Duration replayed = Replayed;
-        if (replayed == Duration.Zero)
-            return new FaultProbe(runner, design, undisturbed.Quiet);
-        Duration quiet = replayed * (long)Math.Ceiling(undisturbed.Quiet.Seconds / replayed.Seconds);
-        return new FaultProbe(runner, design, quiet) { Loaded = Duration.Max(replayed, DesignTrial.Warmup) };
-    }
-
     private async Task<string?> FailureAfterAsync(double seconds, double tps, CancellationToken cancellation)
     {
-        var target = new PlanTarget(tps, [.. serviceLevel.Where(IsOfWindow), CaughtUp(undisturbed.Result, "p95")]);
-        (_, string? failure) = await AtWorstInstant()
-            .RunAsync(target, undisturbed.Result.Seed, Fault.Leader, Outage, Duration.FromSeconds(seconds), cancellation)
-            .ConfigureAwait(false);
-        return failure;
+        // The load starts with one checkpoint, and the leader crashes just before the next, when it has most to replay.
+        Duration replayed = Replayed;
+        Duration quiet =
+            replayed == Duration.Zero ? undisturbed.Quiet : replayed * (long)Math.Ceiling(undisturbed.Quiet.Seconds / replayed.Seconds);
+        var restart = new CrashFault(quiet + Duration.Max(replayed, DesignTrial.Warmup), Fault.Leader, Outage, null, null);
+        var trial = new Trial(runner, [.. serviceLevel.Where(IsOfWindow), CaughtUp(undisturbed.Result, "p95")]);
+        return (await trial.ThroughAsync(design, tps, new Crash(quiet, restart, Duration.FromSeconds(seconds)), cancellation)
+            .ConfigureAwait(false)).Failure;
     }
 }

@@ -1,3 +1,4 @@
+using Aurigraph.Capacity.SteadyStates;
 using Aurigraph.Capacity.Study;
 using Aurigraph.Experiment;
 using Aurigraph.Experiment.Faults;
@@ -15,9 +16,6 @@ namespace Aurigraph.Capacity.Search;
 /// <param name="within">Time after the disturbance in which the network must work again.</param>
 public sealed class RetryStorm(IProbeRunner runner, ExperimentDefinition scenario, Duration longest, Duration within)
 {
-    /// <summary>Part of the offered load that must be answered in time.</summary>
-    public const double GoodShare = LoadShares.CarriedBriefly;
-
     /// <summary>Transactions to judge a run by. Random arrivals then vary by about 2 %, far less than the share that may fail.</summary>
     private const double Sample = 2_000;
 
@@ -79,7 +77,7 @@ public sealed class RetryStorm(IProbeRunner runner, ExperimentDefinition scenari
             Simulation = scenario.Simulation,
         };
         RunResult result = await runner.RunAsync(experiment, cancellation).ConfigureAwait(false);
-        return result.Throughput.GoodputTps >= GoodShare * rate;
+        return SteadyState.HasOverloadEnded(result.Throughput, rate);
     }
 
     private IEnumerable<Fault> FaultsOf(StormTrigger trigger, Duration at, Duration length) => scenario.Deployment.Containers

@@ -54,13 +54,14 @@ public sealed class ScenarioSearch
     private async Task<ScenarioCapacity> AroundAsync(FoundKnee first, CancellationToken cancellation)
     {
         _runner.Entered(_scenario.Name, SearchStage.Around);
-        var variants = new ScenarioVariants(_runner, _settings, _scenario, _draws, first, _judge.Bound, _log, cancellation);
+        var variants =
+            new ScenarioVariants(_runner, _settings, _scenario, _draws, first, _judge.Refused(first), _judge.Bound, _log, cancellation);
         // The longest runs start first, so that none of them keeps a single core busy at the end.
         Task<ScenarioCapacity> judged = _judge.DescribeAsync(first, cancellation);
         Task<InputEffect[]> inputs = variants.InputsAsync();
         Task<KneeBracket[]> seeds = variants.SeedsAsync();
         Task<DrawnCapacity?> drawn = variants.DrawnAsync(seeds);
-        Task<LimitFinding?> limit = variants.LimitAsync(_judge.Ceilings, _judge.Refused(first));
+        Task<LimitFinding?> limit = variants.LimitAsync(_judge.Ceilings);
         Task shape = new LoadPoints(_runner.For(ProbePurpose.Load), _settings, _scenario, _log, first).CurveAsync(cancellation);
         Task<CapacityCurve[]> curves = variants.CurvesAsync();
         await Task.WhenAll(judged, seeds, drawn, limit, inputs, shape, curves).ConfigureAwait(false);
@@ -68,6 +69,7 @@ public sealed class ScenarioSearch
         return found with
         {
             Knee = KneeIntervals.Of(first.Bracket, await seeds.ConfigureAwait(false), await drawn.ConfigureAwait(false)),
+            OtherSeeds = [.. variants.Seeds.Skip(1)],
             Drawn = await drawn.ConfigureAwait(false),
             Limit = proved?.Limit ?? found.Limit,
             Gains = proved?.Gains ?? [],

@@ -1,6 +1,7 @@
 using Aurigraph.Capacity.Ceilings;
 using Aurigraph.Capacity.Curves;
 using Aurigraph.Capacity.Draws;
+using Aurigraph.Capacity.SteadyStates;
 using Aurigraph.Capacity.Study;
 using Aurigraph.Experiment;
 
@@ -12,12 +13,13 @@ namespace Aurigraph.Capacity.Search;
 /// <param name="scenario">The scenario with its inputs as stated.</param>
 /// <param name="draws">Its uncertain inputs; null if it has none.</param>
 /// <param name="first">Its knee; it has one.</param>
+/// <param name="refused">The probe at the lowest rate above the knee that was not sustained.</param>
 /// <param name="bound">Its lowest ceiling; infinite when there is none.</param>
 /// <param name="log">Records every probe.</param>
 /// <param name="cancellation">Cancels all searches.</param>
 internal sealed class ScenarioVariants(
-    IProbeRunner runner, CapacitySettings settings, ExperimentDefinition scenario, DrawStudy? draws, FoundKnee first, double bound,
-    ProbeLog log, CancellationToken cancellation)
+    IProbeRunner runner, CapacitySettings settings, ExperimentDefinition scenario, DrawStudy? draws, FoundKnee first, Probe? refused,
+    double bound, ProbeLog log, CancellationToken cancellation)
 {
     private const double SeedResolution = 1.02;
     private const double GainResolution = 1.04;
@@ -29,33 +31,36 @@ internal sealed class ScenarioVariants(
     private const int InputsMax = 2;
     private const double LowEnd = 0.05;
 
+    /// <summary>A knee above this share of a ceiling leaves no room for another cause than that resource.</summary>
+    private const double FullShare = 0.9;
+
     private readonly ulong _seed = settings.FirstSeed(scenario);
     private readonly double _knee = first.Bracket.Sustained!.Value;
 
     /// <summary>A knee that is only known as a range would hide the effect of any change.</summary>
     private bool IsRange => first.Undecided is not null;
 
-    private bool CalculatesInputs => IsRange || settings.IsBeyondDoubt(scenario, _knee);
+    /// <summary>Whether the lowest ceiling explains the knee: it is close, and the service level did not end the load.</summary>
+    private bool FollowsCeiling =>
+        refused is { Outcome: not SteadyOutcome.MissesServiceLevel } && _knee >= FullShare * bound && _knee * FullShare <= bound;
+
+    /// <summary>Whether formulas give the effects of inputs. Chance then matters little too, so there is only one seed.</summary>
+    private bool CalculatesInputs => IsRange || settings.IsBeyondDoubt(scenario, _knee) || (FollowsCeiling && !settings.SimulatesVariants);
+
+    /// <summary>The seeds with which the knee is simulated.</summary>
+    public IReadOnlyList<ulong> Seeds => CalculatesInputs && !settings.SearchesEachSeed ? [_seed] : [.. settings.Seeds(scenario)];
 
     /// <summary>The knees with all seeds but the first.</summary>
-    public Task<KneeBracket[]> SeedsAsync() => Task.WhenAll(settings.SeedsFor(scenario, _knee, IsRange).Skip(1)
-        .Select(seed => KneeAsync(ProbePurpose.Seeds, scenario, seed, SeedResolution)));
+    public Task<KneeBracket[]> SeedsAsync() =>
+        Task.WhenAll(Seeds.Skip(1).Select(seed => KneeAsync(ProbePurpose.Seeds, scenario, seed, SeedResolution)));
 
-    /// <summary>Finds the bottleneck; null if the knee is a range. A plain one is proved only in a thorough study.</summary>
+    /// <summary>Proves the bottleneck. Returns null if the knee is a range, or if it follows a ceiling that no other is close to. A
+    /// thorough study proves that one too.</summary>
     /// <param name="ceilings">The ceilings of the scenario, lowest first.</param>
-    /// <param name="refused">The probe at the lowest rate above the knee that was not sustained.</param>
-    public async Task<LimitFinding?> LimitAsync(IReadOnlyList<Ceiling> ceilings, Probe? refused)
-    {
-        if (IsRange)
-            return null;
-        if (!settings.IsThorough && LimitCandidates.IsPlain(ceilings, _knee, refused))
-        {
-            var lowest = LimitingResource.Of(LimitCandidates.Individual(ceilings)[0], _knee);
-            return new LimitFinding([], new KneeLimit(LimitKind.Resource, [lowest], refused!.Reason));
-        }
-        return await new LimitProof(relaxed => KneeAsync(ProbePurpose.Limit, relaxed, _seed, GainResolution))
+    public async Task<LimitFinding?> LimitAsync(IReadOnlyList<Ceiling> ceilings) =>
+        IsRange || (!settings.IsThorough && FollowsCeiling && LimitCandidates.Combined(ceilings).Count == 0) ? null
+        : await new LimitProof(relaxed => KneeAsync(ProbePurpose.Limit, relaxed, _seed, GainResolution))
             .FindAsync(scenario, ceilings, _knee, refused).ConfigureAwait(false);
-    }
 
     /// <summary>The further curves, if the settings ask for them.</summary>
     public async Task<CapacityCurve[]> CurvesAsync() =>
@@ -137,14 +142,19 @@ internal sealed class ScenarioVariants(
             : (await KneeAsync(ProbePurpose.Inputs, end!, _seed, DrawResolution).ConfigureAwait(false)).Middle)).ConfigureAwait(false);
         Array.Sort(knees);
         double uncertainty = scenario.Costs.Uncertainties.GetValueOrDefault(CostName(input.Path));
-        return new InputEffect(input.Path, input.Nominal, uncertainty, knees[0], knees[1]) { Span = input.Span, Owner = input.Owner };
+        return new InputEffect(input.Path, input.Nominal, uncertainty, knees[0], knees[1])
+        {
+            Span = input.Span,
+            Owner = input.Owner,
+            IsSimulated = !CalculatesInputs,
+        };
     }
 
     /// <summary>A measured knee is put as far below its throughput as the scenario's own, so that the two can be compared.</summary>
     private async Task<KneeBracket> KneeAsync(ProbePurpose purpose, ExperimentDefinition variant, ulong seed, double resolution)
     {
         bool isAskedFor = purpose == ProbePurpose.Seeds && (settings.SearchesEachSeed || settings.IsThorough);
-        var probe = new LoadProbe(runner.For(purpose), settings.Conditions) { Care = isAskedFor ? settings.Care : first.CareNearby };
+        var probe = new Trial(runner.For(purpose), settings.Conditions) { Care = isAskedFor ? settings.Care : first.CareNearby };
         double guess = _knee * Ratio(variant);
         var search = new KneeSearch(probe, log, resolution)
         {

@@ -31,7 +31,7 @@ public static class VariantLoad
     public static async Task<double> SimulatedAsync(IProbeRunner runner, IReadOnlyList<Threshold> serviceLevel,
         ExperimentDefinition variant, double guess, CancellationToken cancellation)
     {
-        var probe = new LoadProbe(runner, serviceLevel) { Care = ProbeCare.Rough };
+        var probe = new Trial(runner, serviceLevel) { Care = ProbeCare.Rough };
         var search = new KneeSearch(probe, new ProbeLog(), Resolution) { Lowest = guess / 10, Highest = guess * 10 };
         return (await search.FindAsync(variant, variant.Seed, guess, cancellation).ConfigureAwait(false)).Bracket.Middle;
     }

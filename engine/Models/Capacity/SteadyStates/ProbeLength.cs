@@ -27,6 +27,9 @@ public sealed record ProbeLength(Duration Warmup, Duration FirstLook, Duration L
     private const double WarmupSamples = 15;
     private const double LookSamples = 40;
 
+    /// <summary>A search takes the throughput of a failed load for the knee. This many transactions give it to about 1 %.</summary>
+    private const double LookTransactions = 10_000;
+
     /// <summary>Only rare calls and the period of a load make a window longer than this many seconds.</summary>
     private const double SecondsMax = 60;
 
@@ -58,7 +61,9 @@ public sealed record ProbeLength(Duration Warmup, Duration FirstLook, Duration L
         RareCalls? judged = care.JudgesRareCalls ? met : null;
         double sample = Math.Min(judged?.SecondsToGiveUp / SteadinessSeries.SamplesMax ?? 0, StepMax.Seconds);
         Duration warmup = Whole(care.Seconds / 4, WarmupFinalities * finality, cold, WarmupSamples * sample);
-        Duration firstLook = LoadPeriods.Whole(design.Workload, Whole(Steps * finality, Steps * longestCall, stall, LookSamples * sample));
+        double forThroughput = Math.Min(Math.Min(care.Seconds, ProbeCare.Usual.Seconds), LookTransactions / target.Tps);
+        Duration firstLook = LoadPeriods.Whole(
+            design.Workload, Whole(Steps * finality, Steps * longestCall, stall, LookSamples * sample, forThroughput));
         Duration plain = Whole(care.Seconds, care.Transactions / target.Tps, ForCheckpoints(design, target.Tps).Seconds);
         Duration least = LoadPeriods.Whole(design.Workload, Duration.Max(firstLook, plain));
         var forCalls = Duration.FromSeconds(judged?.SecondsToPass ?? met?.SecondsToMeet ?? 0);

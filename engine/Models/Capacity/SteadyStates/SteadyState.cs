@@ -14,7 +14,7 @@ namespace Aurigraph.Capacity.SteadyStates;
 /// <para>A load is sustained if it passes every check below. A check also says whether a longer window could change its answer. With
 /// <see cref="RareCalls"/>, a load that is close to a limit is undecided.</para>
 /// </summary>
-public sealed class SteadyState
+public sealed partial class SteadyState
 {
     /// <summary>Refusals and late transactions come in clusters. So their share is doubtful within this factor of its limit.</summary>
     private const double ShareDoubt = 3;

@@ -25,6 +25,9 @@ public sealed record ScenarioCapacity
     /// <summary>The highest sustained rate; null unless the outcome is <see cref="CapacityOutcome.Sustained"/>.</summary>
     public required KneeEstimate? Knee { get; init; }
 
+    /// <summary>The seeds with which the knee was simulated beside the scenario's own.</summary>
+    public IReadOnlyList<ulong> OtherSeeds { get; init; } = [];
+
     /// <summary>If rare calls leave the loads above the knee undecided: the lowest load that failed, transactions per second. The
     /// <see cref="Remark"/> then gives the reason. Otherwise null.</summary>
     public double? UndecidedUpTo { get; init; }
@@ -198,6 +201,9 @@ public sealed record InputEffect(string Input, string Value, double Uncertainty,
 
     /// <summary>What the key belongs to, when its path contains only an index; otherwise empty.</summary>
     public string Owner { get; init; } = "";
+
+    /// <summary>Whether both knees were simulated. Otherwise they were scaled by the lowest ceilings.</summary>
+    public bool IsSimulated { get; init; }
 }
 
 /// <summary>A step of the claim mode.</summary>

@@ -81,6 +81,7 @@ internal sealed class BetterDesigns(LoadedScenario scenario, CapacitySettings se
         {
             Fixed = [.. settings.Fixed, .. alsoFixed ?? []],
             Horizon = settings.Horizon,
+            SearchesWinner = settings.IsThorough,
             CandidatesMax = candidatesMax,
             Divides = divides,
         };

@@ -50,6 +50,12 @@ public sealed class StudyRun
         };
         foreach (EarlyKnee knee in scenarios.Select(s => Calculated(s.Experiment)).OfType<EarlyKnee>())
             tally.Estimated(knee);
+        // Among several scenarios, the subject of the questions is not known yet.
+        foreach (Question question in scenarios.Count == 1 ? order.Questions : [])
+        {
+            if (question.Of(scenarios[0], out _) is { } changed && Calculated(changed.Experiment) is { Tps: > 0 and double tps })
+                tally.Announce("bound", CapacityReport.EarlyCase(new StudyCase(question.Text, tps, null) { IsAsked = true }));
+        }
         CapacityStudy study = new StudyRun(scenarios, jobs, tally).RunAsync(order, display, cancellation).GetAwaiter().GetResult();
         if (!study.Partial)
             tally.Ended();
@@ -175,10 +181,6 @@ public sealed class StudyRun
         return study with { AdvisedCases = await ofAdvised.FindAsync([], announce: _ => { }, cancellation).ConfigureAwait(false) };
     }
 
-    private static IEnumerable<ulong> SeedsOf(CapacitySettings settings, List<ScenarioCapacity> done, ExperimentDefinition first) =>
-        done.Select(s => settings.SeedsFor(s.Experiment, s.Knee?.Mid ?? 0, s.UndecidedUpTo is not null)).MaxBy(seeds => seeds.Count())
-        ?? settings.Seeds(first);
-
     private CapacityStudy Study(SearchSet searches, IReadOnlyList<ScenarioCapacity> found)
     {
         StudyRequest order = searches.Order;
@@ -194,7 +196,7 @@ public sealed class StudyRun
             ServiceLevel = order.ServiceLevel ?? unstated.Text,
             ServiceLevelReason = searches.ServiceLevelReason,
             Conditions = order.ServiceLevel is null ? unstated.Conditions : order.Settings.Conditions,
-            Seeds = [.. SeedsOf(order.Settings, done, all[0])],
+            Seeds = done.MaxBy(s => s.OtherSeeds.Count) is { } most ? [most.Experiment.Seed, .. most.OtherSeeds] : [all[0].Seed],
             IsThorough = order.Settings.IsThorough,
             SearchesEachSeed = order.Settings.SearchesEachSeed,
             Claims = [],

@@ -1,4 +1,5 @@
 using Aurigraph.Capacity.Search;
+using Aurigraph.Capacity.SteadyStates;
 using Aurigraph.Experiment;
 using Aurigraph.Measurement;
 using Aurigraph.Units;
@@ -59,8 +60,7 @@ internal sealed record ConfirmingLoad(ExperimentDefinition Design, double Tps, d
     private Duration Warmup => Longest(SettlingSeconds, Window.Seconds / 2, RealWarmupSeconds / Slowdown);
 
     /// <summary>Whether a run of this load kept up. The end of a short window may cut off one batch.</summary>
-    public bool IsSustained(Throughput run) => run.Rejected <= LoadShares.RefusedMax * run.Submitted
-        && run.CommittedTps >= (LoadShares.Carried - (BatchSeconds / Window.Seconds)) * run.OfferedTps;
+    public bool IsSustained(Throughput run) => SteadyState.KeepsUp(run, BatchSeconds / Window.Seconds);
 
     /// <summary>Whether two runs are limited by the same resource of the same role. Chance decides between containers that are
     /// alike.</summary>

@@ -1,5 +1,6 @@
 using Aurigraph.Capacity.Search;
 using Aurigraph.Experiment;
+using Aurigraph.Measurement;
 using Aurigraph.Reports.Model;
 using Aurigraph.Reports.Tables;
 using Aurigraph.Units;
@@ -18,8 +19,9 @@ public static class MetastabilityReport
         string outcome = result.IsSafe
             ? $"works again after every disturbance of up to {NumberFormat.Span(result.Longest.Seconds)}"
             : "can stay overloaded by retries after a disturbance";
-        string rule = $"Clients wait {retry.Timeout} and try again up to {Counted.Of(retry.Max, "time")}. {RetryStorm.GoodShare:P0} of "
-            + $"them must be answered in time again {NumberFormat.Span(result.Within.Seconds)} after the disturbance.";
+        string rule = $"Clients wait {retry.Timeout} and try again up to {Counted.Of(retry.Max, "time")}. "
+            + $"{LoadShares.CarriedBriefly:P0} of them must be answered in time again "
+            + $"{NumberFormat.Span(result.Within.Seconds)} after the disturbance.";
         return new Report("metastability study", $"{scenario.Name} {outcome}, at the planned load.",
             Caveats.Of(scenario).WithClients(scenario))
         {
