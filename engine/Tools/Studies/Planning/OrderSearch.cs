@@ -2,14 +2,31 @@ using Aurigraph.Capacity.Orders;
 using Aurigraph.Capacity.Planning;
 using Aurigraph.Capacity.Search;
 using Aurigraph.Capacity.Study;
+using Aurigraph.Experiment;
 using Aurigraph.Reports.Planning;
 using Aurigraph.Runs;
+using Aurigraph.Scenarios;
+using static System.FormattableString;
 
 namespace Aurigraph.Studies.Planning;
 
-/// <summary>Finds the recommendation: the first design of the search that meets the target in enough draws, and in its simulations. If
-/// there is none, it finds the design with the largest margin, and the highest rate that can be ordered.</summary>
-internal sealed class OrderSearch
+/// <summary>Chooses the order for a target: the cheapest design that passes three tests, each of which takes longer than the one before.
+/// <list type="number">
+/// <item>Formulas. A layout is a number of nodes for each role, the machines that they share, and their settings. The
+/// <see cref="DesignSearch"/> gives each layout the cheapest hardware whose ceilings exceed the target by a margin, and hands the designs
+/// out by their monthly bill. The margin covers the model's error and the limit on utilisation.</item>
+/// <item>Samples. The uncertain inputs and the model's error are sampled 64 times, and by formulas the design must meet the target in the
+/// share of them that the rules ask for (<see cref="Assurance"/>).</item>
+/// <item>Simulations at the target. The design must sustain it within the limit on utilisation, then with slower cores and tighter limits
+/// on finality, then after each loss that it must survive, and last after a restart of its leader.</item>
+/// </list>
+/// <para>A design that fails returns to the list one size larger, and competes with the other layouts again. A failed simulation shows
+/// that the formulas overestimate this scenario, so all layouts are then sized for a little more load. The same happens once several
+/// designs have failed their samples.</para>
+/// <para>The search gives up after <see cref="SearchConstants.SampledMax"/> designs in step 2 or
+/// <see cref="SearchConstants.SimulationsMax"/> in step 3. Its answer is then the design that came nearest, which is not called
+/// recommended. Without a runner, it leaves out step 3.</para></summary>
+internal sealed partial class OrderSearch
 {
     private readonly LoadedScenario _scenario;
     private readonly PlanStudy _study;
@@ -32,14 +49,10 @@ internal sealed class OrderSearch
 
     public Planner Planner => _study.Planner;
 
-    private PlanRules Rules => Planner.Rules;
+    private static string Stress => Invariant(
+        $"with {SearchConstants.SlowerCores - 1:0 %} more CPU time and limits {1 - SearchConstants.TighterFinality:0 %} tighter");
 
-    /// <summary>The search for a lower target, which creates fewer records than the scenario was given for its own.</summary>
-    public static OrderSearch ForLower(LoadedScenario scenario, PlanTarget target, PlanRules rules, IProbeRunner? runner)
-    {
-        (scenario, rules) = AgedScenario.Of(scenario, target, rules);
-        return new OrderSearch(scenario, target, rules, runner);
-    }
+    private PlanRules Rules => Planner.Rules;
 
     /// <summary>The answer has no order if no design carries the target.</summary>
     /// <exception cref="CapacityException">No machine of the list is large enough.</exception>
@@ -47,40 +60,13 @@ internal sealed class OrderSearch
     public async Task<PlanAnswer> FindAsync()
     {
         var confirmation = new Confirmation(_study, _runner);
-        Plan? plan = await Task.Run(() => confirmation.RunAsync(_search, NextQualified)).ConfigureAwait(false);
-        (Plan? refusal, Plan? highest) = (null, null);
-        if (plan is null)
-        {
-            refusal = _search.Refusal();
-            double? rate = _judged.Count > 0 ? _judged.Max(order => order.Assurance.SafeTps) : Planner.HighestRate(refusal);
-            highest = HighestOrder(rate);
-            plan = Widest(rate) is { } widest ? await confirmation.TryAsync(widest).ConfigureAwait(false) : null;
-        }
-        if (plan is null && refusal!.Obstacle is { Law: PlanObstacle.Machines } misfit && !Rules.Deadline.IsCancellationRequested)
-            throw new CapacityException(_scenario.Experiment.Name, OrderWords.Misfit(Rules.Machines!.Source, misfit, highest));
-        // If every layout reached the target by its ceilings, the refusal has none that came closest, and so names no limit.
-        PlanObstacle? limit = refusal?.Obstacle is { Resource: not "tolerance" } found ? found : null;
-        Order? order = plan is null ? null : OrderOf(plan) with { Obstacle = limit };
-        return new PlanAnswer
-        {
-            Scenario = _scenario.Experiment,
-            Rules = Rules,
-            First = order?.Design ?? refusal!,
-            Order = order,
-            HighestOrder = order is { Qualifies: true } ? null : highest,
-            Failed = confirmation.Failed,
-            IsSimulated = _runner is not null,
-            IsOutOfTime = Rules.Deadline.IsCancellationRequested,
-        };
+        if (await Task.Run(() => confirmation.RunAsync(_search, NextQualified, TestAsync)).ConfigureAwait(false) is not { } plan)
+            return await NearestAsync(confirmation).ConfigureAwait(false);
+        Order order = OrderOf(plan);
+        return Answer(order.Design, confirmation) with { Order = order };
     }
 
-    /// <summary>A design of another search as the nearest one, after this search has found none.</summary>
-    public Order Instead(Plan design, PlanObstacle? obstacle)
-    {
-        Order order = OrderOf(design with { Aims = [PlanAim.Recommended] });
-        return order with { Shortfall = order.Shortfall ?? "it does not keep all rules of a recommendation", Obstacle = obstacle };
-    }
-
+    /// <summary>Steps 1 and 2: the cheapest design that is left and meets the target in enough samples.</summary>
     private Plan? NextQualified()
     {
         while (_judged.Count < SearchConstants.SampledMax && _search.Next() is { } plan)
@@ -99,32 +85,46 @@ internal sealed class OrderSearch
         return null;
     }
 
-    /// <summary>The design with the largest margin that any has; null if none reaches the target.</summary>
-    /// <param name="rate">The highest rate at which the ceilings of a design have the whole margin; null if there is none.</param>
-    private Plan? Widest(double? rate)
+    /// <summary>Step 3. The first simulation that fails ends the test.</summary>
+    private async Task<DesignTrial> TestAsync(IProbeRunner probes, Plan plan, ScenarioReading design)
     {
-        if (_judged.Count > 0)
-            return _judged.MaxBy(order => order.Assurance.Held)!.Design;
-        double headroom = ((1 + _study.HeadroomOfOrder) * (rate ?? 0) / Planner.Target.Tps) - 1;
-        return Planner.Search(PlanAim.Recommended, Math.Max(SearchConstants.Headroom, headroom)).Next();
+        DesignTrial whole = await DesignTrial.WholeAsync(probes, design.Experiment!, plan.Target, Rules).ConfigureAwait(false);
+        whole = whole.Within(Rules.UtilisationMax);
+        if (!whole.IsConfirmed)
+            return whole;
+        DesignTrial stressed = await StressAsync(probes, plan, design).ConfigureAwait(false);
+        if (!stressed.IsConfirmed)
+            return stressed with { Failure = $"{Stress}, {stressed.Failure}" };
+        // Losses that stay within the utilisation on slower cores need not run again on the stated ones.
+        DesignTrial withLosses = stressed.Within(Rules.UtilisationMax).IsConfirmed ? whole with { Losses = stressed.Losses }
+            : (await whole.WithLossesAsync(probes, plan.Target, Rules).ConfigureAwait(false)).Within(Rules.UtilisationMax);
+        return await withLosses.WithRestartAsync(probes, plan.Target, plan.Highest, Rules.Deadline).ConfigureAwait(false);
     }
 
-    /// <summary>The calculated recommendation for the highest rate that has one, from a rate downwards. After a miss, it goes on from the
-    /// rate that the surest design reached in enough draws.</summary>
-    private Plan? HighestOrder(double? rate)
+    /// <summary>Samples have no queues, so a margin of finality shows only in runs: with slower cores and another seed.</summary>
+    private Task<DesignTrial> StressAsync(IProbeRunner probes, Plan plan, ScenarioReading design)
     {
-        for (int step = 0; step < SearchConstants.StepsDownMax && rate >= 1 && !Rules.Deadline.IsCancellationRequested; step++)
-        {
-            double tps = Planner.Rounded(Math.Min(rate.Value, Planner.Target.Tps));
-            OrderSearch lower = ForLower(_scenario, Planner.Target with { Tps = tps }, Rules, runner: null);
-            if (tps < Planner.Target.Tps && lower.NextQualified() is { } plan)
-                return plan;
-            rate = lower._judged.Select(order => order.Assurance.SafeTps).Where(safe => safe < tps)
-                .Append(SearchConstants.StepDown * tps).Max();
-        }
-        return null;
+        static string Slower(string key, double speed) => Invariant($"machine.{key}={speed / SearchConstants.SlowerCores:0.######}");
+        ExperimentDefinition stated = design.Experiment!;
+        string[] speeds = [Slower("coreSpeed", stated.Machine.CoreSpeed), Slower("cryptoSpeed", stated.Machine.CryptoSpeed)];
+        ExperimentDefinition slower = ScenarioReader.ReadText(design.ResolvedYaml, "design.yaml", speeds).Experiment
+            ?? throw new CapacityException(stated.Name, "its cores cannot be made slower for a trial; raise the speeds in `machine`");
+        Threshold[] limits = [.. plan.Target.Conditions
+            .Select(c => c.LimitedFinality is null ? c : c with { Limit = SearchConstants.TighterFinality * c.Limit })];
+        return DesignTrial.RunAsync(probes, slower with { Seed = stated.Seed ^ 0x100 }, plan.Target with { Conditions = limits }, Rules);
     }
 
+    private PlanAnswer Answer(Plan first, Confirmation confirmation) => new()
+    {
+        Scenario = _scenario.Experiment,
+        Rules = Rules,
+        First = first,
+        Failed = confirmation.Failed,
+        IsSimulated = _runner is not null,
+        IsOutOfTime = Rules.Deadline.IsCancellationRequested,
+    };
+
+    /// <summary>A design as an order, with the reason if it does not qualify.</summary>
     private Order OrderOf(Plan plan)
     {
         Order order = _judged.Find(judged => judged.Design.Changes == plan.Changes) ?? _study.Judge(plan);
