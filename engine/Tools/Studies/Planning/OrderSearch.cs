@@ -10,22 +10,25 @@ using static System.FormattableString;
 
 namespace Aurigraph.Studies.Planning;
 
-/// <summary>Chooses the order for a target: the cheapest design that passes three tests, each of which takes longer than the one before.
+/// <summary>Chooses the order, which is the machines and settings that <c>plan</c> recommends for a target: a rate, and conditions such as
+/// a limit on finality. It is the cheapest design that passes three tests, each of which takes longer than the one before.
 /// <list type="number">
-/// <item>Formulas. A layout is a number of nodes for each role, the machines that they share, and their settings. The
-/// <see cref="DesignSearch"/> gives each layout the cheapest hardware whose ceilings exceed the target by a margin, and hands the designs
-/// out by their monthly bill. The margin covers the model's error and the limit on utilisation.</item>
-/// <item>Samples. The uncertain inputs and the model's error are sampled 64 times, and by formulas the design must meet the target in the
-/// share of them that the rules ask for (<see cref="Assurance"/>).</item>
-/// <item>Simulations at the target. The design must sustain it within the limit on utilisation, then with slower cores and tighter limits
-/// on finality, then after each loss that it must survive, and last after a restart of its leader.</item>
+/// <item>Formulas. A layout is a number of nodes for each role, the machines that they share, and their settings. A ceiling is the rate at
+/// which one resource is full. The <see cref="DesignSearch"/> gives each layout the cheapest hardware whose ceilings exceed the target by
+/// a margin, and returns the designs cheapest first. The margin covers the model's error and the limit on utilisation.</item>
+/// <item>Samples. The uncertain inputs and the model's error are sampled 64 times, and the formulas are applied to each sample. The design
+/// must meet the target in enough of them, by default 90 % (<see cref="Assurance"/>).</item>
+/// <item>Simulations at the target. First, the design must sustain it within the limit on utilisation, and nothing may fill up within
+/// the time that the bill covers. Second, it must sustain it with slower cores and tighter limits on finality, also after the loss of
+/// each kind of container, host or site that the user wants it to survive. Third, all nodes must catch up after a restart of the
+/// leader.</item>
 /// </list>
-/// <para>A design that fails returns to the list one size larger, and competes with the other layouts again. A failed simulation shows
-/// that the formulas overestimate this scenario, so all layouts are then sized for a little more load. The same happens once several
-/// designs have failed their samples.</para>
-/// <para>The search gives up after <see cref="SearchConstants.SampledMax"/> designs in step 2 or
-/// <see cref="SearchConstants.SimulationsMax"/> in step 3. Its answer is then the design that came nearest, which is not called
-/// recommended. Without a runner, it leaves out step 3.</para></summary>
+/// <para>A design that fails gets more of what limited it, and competes with the other layouts again. A failed simulation shows that the
+/// formulas overestimate this scenario, so all layouts are then sized for a little more load. The same happens once several designs have
+/// failed their samples. <see cref="SearchConstants"/> has these factors.</para>
+/// <para>The search gives up at its deadline, when no design is left, or when <see cref="SearchConstants.SampledMax"/> designs have been
+/// sampled or <see cref="SearchConstants.SimulationsMax"/> simulated. It then answers with the last design that it simulated, or else the
+/// one with the largest margin, and says why that does not qualify.</para></summary>
 internal sealed partial class OrderSearch
 {
     private readonly LoadedScenario _scenario;
@@ -33,10 +36,10 @@ internal sealed partial class OrderSearch
     private readonly IProbeRunner? _runner;
     private readonly DesignSearch _search;
 
-    /// <summary>The designs that were checked against draws, in order.</summary>
+    /// <summary>The designs that were sampled, the earliest first.</summary>
     private readonly List<Order> _judged = [];
 
-    /// <summary>Prepares a search; without a runner, it only calculates.</summary>
+    /// <summary>Prepares a search. The runner runs the simulations; without one, step 3 is left out.</summary>
     public OrderSearch(LoadedScenario scenario, PlanTarget target, PlanRules rules, IProbeRunner? runner)
     {
         (_scenario, _runner) = (scenario, runner);
@@ -44,7 +47,7 @@ internal sealed partial class OrderSearch
         _search = Planner.Search(PlanAim.Recommended, _study.HeadroomOfOrder);
     }
 
-    /// <summary>Is called with each design before it is simulated.</summary>
+    /// <summary>Receives each design that has passed its samples.</summary>
     public Action<Order>? OnCalculated { get; init; }
 
     public Planner Planner => _study.Planner;
@@ -54,8 +57,8 @@ internal sealed partial class OrderSearch
 
     private PlanRules Rules => Planner.Rules;
 
-    /// <summary>The answer has no order if no design carries the target.</summary>
-    /// <exception cref="CapacityException">No machine of the list is large enough.</exception>
+    /// <summary>Runs the search. The answer has no order if no design reaches the target even by formulas.</summary>
+    /// <exception cref="CapacityException">No machine that is for sale is large enough.</exception>
     /// <exception cref="Capacity.UnsafeProbeException">A simulation violated a safety property.</exception>
     public async Task<PlanAnswer> FindAsync()
     {
@@ -85,7 +88,7 @@ internal sealed partial class OrderSearch
         return null;
     }
 
-    /// <summary>Step 3. The first simulation that fails ends the test.</summary>
+    /// <summary>Step 3. Each part does nothing if an earlier one has failed.</summary>
     private async Task<DesignTrial> TestAsync(IProbeRunner probes, Plan plan, ScenarioReading design)
     {
         DesignTrial whole = await DesignTrial.WholeAsync(probes, design.Experiment!, plan.Target, Rules).ConfigureAwait(false);
@@ -95,13 +98,13 @@ internal sealed partial class OrderSearch
         DesignTrial stressed = await StressAsync(probes, plan, design).ConfigureAwait(false);
         if (!stressed.IsConfirmed)
             return stressed with { Failure = $"{Stress}, {stressed.Failure}" };
-        // Losses that stay within the utilisation on slower cores need not run again on the stated ones.
+        // The losses are repeated with the stated cores only if the slower ones exceeded the limit on utilisation.
         DesignTrial withLosses = stressed.Within(Rules.UtilisationMax).IsConfirmed ? whole with { Losses = stressed.Losses }
             : (await whole.WithLossesAsync(probes, plan.Target, Rules).ConfigureAwait(false)).Within(Rules.UtilisationMax);
         return await withLosses.WithRestartAsync(probes, plan.Target, plan.Highest, Rules.Deadline).ConfigureAwait(false);
     }
 
-    /// <summary>Samples have no queues, so a margin of finality shows only in runs: with slower cores and another seed.</summary>
+    /// <summary>Formulas ignore queues, so only a simulation shows whether finality has a margin. This one also has another seed.</summary>
     private Task<DesignTrial> StressAsync(IProbeRunner probes, Plan plan, ScenarioReading design)
     {
         static string Slower(string key, double speed) => Invariant($"machine.{key}={speed / SearchConstants.SlowerCores:0.######}");
