@@ -1,5 +1,6 @@
 using System.Collections.Concurrent;
 using System.Globalization;
+using Aurigraph.Capacity.Orders;
 using Aurigraph.Capacity.Planning;
 using Aurigraph.Capacity.Search;
 using Aurigraph.Capacity.Study;
@@ -66,15 +67,24 @@ public sealed class DrawnAdviceTests(ITestOutputHelper output)
                 yield return Answer.Of($"{row.Change} at best", row.Files[^1].Text, row.Best);
         }
         var target = new PlanTarget(TracePeak.Rate(scenario.Experiment.Workload), scenario.Experiment.Thresholds);
-        var search = new PlanRun(scenario, target, GivenNeeds.OnAws, new LocalRunner(1)) { IsBrief = true };
-        if (Result(search.FindAsync(null)).Order is { Qualifies: true } bought)
+        Order? OrderWith(IJobRunner? jobs) =>
+            Result(new PlanRun(scenario, target, GivenNeeds.OnAws, jobs) { IsBrief = true }.FindAsync(null)).Order;
+        Order? bought = OrderWith(new LocalRunner(1));
+        if (bought is { Qualifies: true })
             yield return new Answer("order", DesignFile.Read(scenario, bought.Design).ResolvedYaml, need.Tps, High: null, need.Tps);
+        else if (OrderWith(jobs: null) is { Qualifies: true })
+            yield return new Answer("order", "", need.Tps, null, null) { Refusal = bought?.Shortfall ?? "no design" };
     }
 
     private static T Result<T>(Task<T> work) => work.GetAwaiter().GetResult();
 
     private static IEnumerable<string> Flaws(DrawnNeed need, Answer answer)
     {
+        if (answer.Refusal is { } refusal)
+        {
+            yield return $"none was found, although no formula rules one out: {refusal}";
+            yield break;
+        }
         var runs = new PlainRuns(need, answer.Scenario);
         if (runs.Failure(0.9 * answer.Tps) is { } failure)
             yield return $"90 % fails: {failure}{(runs.Failure(answer.Tps / 2) is null ? "" : $" {TwiceTooHigh}")}";
@@ -115,6 +125,9 @@ public sealed class DrawnAdviceTests(ITestOutputHelper output)
     /// which is the load itself unless rare calls leave a range.</summary>
     private sealed record Answer(string Name, string Scenario, double Tps, double? High, double? RecoveringTps)
     {
+        /// <summary>Why there is no answer although there should be one; otherwise null.</summary>
+        public string? Refusal { get; init; }
+
         public static Answer Of(string name, string scenario, ScenarioCapacity judged) =>
             new(name, scenario, judged.Knee!.Mid, judged.UndecidedUpTo ?? judged.Knee.Mid, judged.RecoveringTps);
 
