@@ -72,6 +72,23 @@ public sealed class StudyRunTests : IDisposable
     }
 
     [Fact]
+    [Trait("Category", "slow")]
+    public void A_repeated_study_reads_its_parts_instead_of_their_simulations_and_has_the_same_result()
+    {
+        using var folder = new ScenarioFolder();
+        string Json(out int reused)
+        {
+            var jobs = new CachingRunner(new LocalRunner(2), folder["jobs"]);
+            CapacityStudy study = StudyRun.Execute(Order, [Load()], jobs, null, null, CancellationToken.None);
+            reused = jobs.Reused;
+            return CapacityDocument.Text(study with { Effort = study.Effort with { Seconds = 0 } });
+        }
+
+        Assert.Equal(Json(out _), Json(out int reused));
+        Assert.InRange(reused, 2, 5);
+    }
+
+    [Fact]
     public void Progress_is_complete_only_when_the_study_ends()
     {
         using var tally = new ProbeCounter(_said, null, ["slow"], Settings);

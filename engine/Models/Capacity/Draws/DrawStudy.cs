@@ -46,6 +46,9 @@ public sealed class DrawStudy
     /// <summary>The scenario.</summary>
     public IScenarioDraws Draws { get; }
 
+    /// <summary>What decides the points beside the scenario: their seed, and the dimension of each input.</summary>
+    public string Points => $"{_seed} {string.Join(' ', _dimensions)}";
+
     /// <summary>The experiment of a draw; null when its values are not valid together.</summary>
     public ExperimentDefinition? Experiment(int draw) => Draws.At(Point(draw)).Experiment;
 

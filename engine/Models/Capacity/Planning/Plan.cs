@@ -1,3 +1,4 @@
+using System.Text.Json.Serialization;
 using Aurigraph.Capacity.Ceilings;
 using Aurigraph.Capacity.Hardware;
 using Aurigraph.Capacity.Orders;
@@ -90,7 +91,9 @@ public sealed record Plan
     /// <summary>Its lowest ceiling under any loss that it must survive, in transactions per second; infinite if it has none.</summary>
     public double Highest => (AfterLoss ?? Limit)?.Tps ?? double.PositiveInfinity;
 
-    /// <summary>Its layout, or those that came closest if the target cannot be reached. Empty for the scenario.</summary>
+    /// <summary>Its layout, or those that came closest if the target cannot be reached. Empty for the scenario. They are
+    /// code, so a plan from a cache has none, and no search can start from it.</summary>
+    [field: JsonIgnore]
     internal IReadOnlyList<DesignLayout> Layouts { get; init; } = [];
 
     /// <summary>The further factor for which its hardware was bought after other designs had failed; at least 1.</summary>

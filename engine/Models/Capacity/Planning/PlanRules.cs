@@ -1,3 +1,4 @@
+using System.Text.Json.Serialization;
 using System.Text.RegularExpressions;
 using Aurigraph.Capacity.Hardware;
 using Aurigraph.Experiment;
@@ -43,6 +44,7 @@ public sealed partial record PlanRules
     public bool IsForOrder { get; init; }
 
     /// <summary>When it is cancelled, a search ends with the best design so far.</summary>
+    [field: JsonIgnore]
     public CancellationToken Deadline { get; init; }
 
     /// <summary>The time for which the disks of a bill have room: the stated horizon, or else 30 days or a longer

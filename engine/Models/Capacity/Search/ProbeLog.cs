@@ -34,6 +34,23 @@ public sealed class ProbeLog
             _probes.Add((scenario, probe));
     }
 
+    /// <summary>The probes of a scenario and its variants, which have its name.</summary>
+    public IReadOnlyList<Probe> Named(string name)
+    {
+        lock (_lock)
+            return [.. _probes.Where(p => p.Scenario.Name == name).Select(p => p.Probe)];
+    }
+
+    /// <summary>Puts the result of <see cref="Named"/> from an earlier study in the place of this one's.</summary>
+    public void Restore(ExperimentDefinition scenario, IEnumerable<Probe> probes)
+    {
+        lock (_lock)
+        {
+            _probes.RemoveAll(p => p.Scenario.Name == scenario.Name);
+            _probes.AddRange(probes.Select(probe => (scenario, probe)));
+        }
+    }
+
     /// <summary>The probes of this scenario object (compared by reference) with one seed, by rising rate.</summary>
     public IReadOnlyList<Probe> Of(ExperimentDefinition scenario, ulong seed)
     {

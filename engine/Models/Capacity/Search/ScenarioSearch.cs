@@ -32,6 +32,9 @@ public sealed class ScenarioSearch
         _judge = new DesignJudge(runner, settings, scenario, log);
     }
 
+    /// <inheritdoc cref="DrawStudy.Points"/>
+    public string Points => _draws?.Points ?? "";
+
     /// <summary>Tests the lowest load, at which the system is almost idle. It runs only once, even if called repeatedly.</summary>
     /// <returns>Null when the scenario has no load to test; <see cref="FindAsync"/> reports the reason.</returns>
     public Task<Probe?> IdleAsync(CancellationToken cancellation) => _judge.IdleAsync(cancellation);

@@ -42,13 +42,20 @@ public sealed class CachingRunner : IJobRunner
         where TResult : class
     {
         cancellation.ThrowIfCancellationRequested();
-        string identity = JobIdentity.Of(job), path = Path.Combine(_folder, $"{identity}.result");
+        return await KeepAsync(job, () => _inner.RunAsync(job, cancellation)).ConfigureAwait(false);
+    }
+
+    /// <inheritdoc/>
+    public async Task<TResult> KeepAsync<TResult>(object input, Func<Task<TResult>> work)
+        where TResult : class
+    {
+        string identity = JobIdentity.Of(input), path = Path.Combine(_folder, $"{identity}.result");
         if (Find(path, identity) is { } kept)
         {
             Interlocked.Increment(ref _reused);
             return JobJson.Read<TResult>(kept);
         }
-        TResult result = await _inner.RunAsync(job, cancellation).ConfigureAwait(false);
+        TResult result = await work().ConfigureAwait(false);
         string json = JobJson.Write(result);
         Save(path, $"{JobIdentity.Hash(identity + json)}\n{json}\n");
         return result;

@@ -11,4 +11,10 @@ public interface IJobRunner
     /// <exception cref="OperationCanceledException">The job was cancelled.</exception>
     Task<TResult> RunAsync<TResult>(IJob<TResult> job, CancellationToken cancellation)
         where TResult : class;
+
+    /// <summary>Does work in this process that may run jobs itself. A runner with a cache keeps its result like that of a job.</summary>
+    /// <param name="input">All that the result depends on. Its type must be from the assembly that does the work.</param>
+    /// <param name="work">The work.</param>
+    Task<TResult> KeepAsync<TResult>(object input, Func<Task<TResult>> work)
+        where TResult : class => work();
 }

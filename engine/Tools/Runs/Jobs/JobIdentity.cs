@@ -18,7 +18,7 @@ public static class JobIdentity
 
     /// <summary>Hashes the kind of a job, its input, the build of the code that runs it, and the settings of an application.</summary>
     /// <returns>32 hexadecimal digits.</returns>
-    public static string Of(IJob<object> job)
+    public static string Of(object job)
     {
         ArgumentNullException.ThrowIfNull(job);
         string build = Builds.GetOrAdd(job.GetType(), kind => ProgramBuild.Of([kind]));

@@ -55,7 +55,7 @@ internal static class JobJson
                 return info;
             }
             info.CreateObject = () => RuntimeHelpers.GetUninitializedObject(type);
-            foreach (FieldInfo field in FieldsOf(type))
+            foreach (FieldInfo field in FieldsOf(type).Where(field => !field.IsDefined(typeof(JsonIgnoreAttribute))))
             {
                 // The compiler calls the field of a property <Name>k__BackingField.
                 JsonPropertyInfo property = info.CreateJsonPropertyInfo(field.FieldType, field.Name.TrimStart('<').Split('>')[0]);

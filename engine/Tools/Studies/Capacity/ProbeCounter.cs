@@ -27,7 +27,7 @@ internal sealed class ProbeCounter : IDisposable
     private readonly IProgressTask? _task;
     private readonly ProgressFile? _watched;
     private readonly OrderedDictionary<string, Search> _searches = new(StringComparer.Ordinal);
-    private readonly Dictionary<ProbePurpose, Spent> _spent = [];
+    private readonly List<ProbeCost> _costs = [];
     private readonly int _usual;
     private bool _isRecommending;
 
@@ -54,7 +54,17 @@ internal sealed class ProbeCounter : IDisposable
     /// <summary>How many questions the study answers; not negative.</summary>
     public int Questions { get; init; }
 
-    private int Probes => _spent.Values.Sum(s => s.Probes);
+    /// <summary>What each probe has cost, in the order in which they ended.</summary>
+    public IReadOnlyList<ProbeCost> Costs
+    {
+        get
+        {
+            lock (_lock)
+                return [.. _costs];
+        }
+    }
+
+    private int Probes => _costs.Count;
 
     /// <summary>Always above <see cref="Probes"/>, so that only <see cref="Ended"/> shows the whole.</summary>
     private int Expected =>
@@ -62,7 +72,7 @@ internal sealed class ProbeCounter : IDisposable
         + Math.Max(Trials, _isRecommending ? Math.Max(ForRecommendation, Trials + 1) : 0)
         + Math.Max(ForExplaining + (PerQuestion * Questions), _explaining + 1);
 
-    private int Trials => _spent.GetValueOrDefault(ProbePurpose.Recommendation).Probes;
+    private int Trials => _costs.Count(cost => cost.Purpose == ProbePurpose.Recommendation);
 
     /// <summary>What the study has cost so far.</summary>
     /// <param name="slots">How many simulations ran at a time.</param>
@@ -70,10 +80,11 @@ internal sealed class ProbeCounter : IDisposable
     {
         lock (_lock)
         {
-            var virtualTime = new Duration(_spent.Values.Sum(s => s.VirtualTime.Nanoseconds));
+            // A sum of doubles would depend on the order in which probes end.
+            var virtualTime = new Duration(_costs.Sum(cost => Duration.FromSeconds(cost.VirtualSeconds).Nanoseconds));
             return new StudyEffort(Probes, virtualTime.Seconds, _watch.Elapsed.TotalSeconds, slots)
             {
-                Events = _spent.ToDictionary(s => s.Key, s => s.Value.Events),
+                Events = _costs.AggregateBy(cost => cost.Purpose, 0L, (sum, cost) => sum + cost.Events).ToDictionary(),
             };
         }
     }
@@ -142,16 +153,19 @@ internal sealed class ProbeCounter : IDisposable
     {
         lock (_lock)
         {
-            Spent before = _spent.GetValueOrDefault(purpose);
-            Duration virtualTime = before.VirtualTime + Duration.FromSeconds(virtualSeconds);
-            _spent[purpose] = new Spent(before.Probes + 1, virtualTime, before.Events + events);
-            Search search = _searches[experiment.Name];
-            if (purpose != ProbePurpose.Recommendation && search.Stage == SearchStage.Done)
-                _explaining++;
-            else if (purpose != ProbePurpose.Recommendation)
-                search.Probes++;
+            Count(new ProbeCost(experiment.Name, purpose, virtualSeconds, events));
             Show(experiment);
             Publish();
+        }
+    }
+
+    /// <summary>Reports the probes of a part of the study that came from a cache.</summary>
+    public void Reused(IEnumerable<ProbeCost> costs)
+    {
+        lock (_lock)
+        {
+            foreach (ProbeCost cost in costs)
+                Count(cost);
         }
     }
 
@@ -173,6 +187,16 @@ internal sealed class ProbeCounter : IDisposable
     public void Dispose() => _task?.Dispose();
 
     private static string Whole(double number) => number.ToString("0", CultureInfo.InvariantCulture);
+
+    private void Count(ProbeCost cost)
+    {
+        _costs.Add(cost);
+        Search search = _searches[cost.Scenario];
+        if (cost.Purpose != ProbePurpose.Recommendation && search.Stage == SearchStage.Done)
+            _explaining++;
+        else if (cost.Purpose != ProbePurpose.Recommendation)
+            search.Probes++;
+    }
 
     private void Announce(EarlyKnee knee)
     {
@@ -207,9 +231,6 @@ internal sealed class ProbeCounter : IDisposable
             ]);
     }
 
-    // A sum of doubles would depend on the order in which probes end.
-    private readonly record struct Spent(int Probes, Duration VirtualTime, long Events);
-
     private sealed class Search
     {
         public SearchStage Stage { get; set; }
@@ -226,3 +247,6 @@ internal sealed class ProbeCounter : IDisposable
         public TaskCompletionSource Settled { get; } = new(TaskCreationOptions.RunContinuationsAsynchronously);
     }
 }
+
+/// <summary>What one probe of a scenario took.</summary>
+internal sealed record ProbeCost(string Scenario, ProbePurpose Purpose, double VirtualSeconds, long Events);

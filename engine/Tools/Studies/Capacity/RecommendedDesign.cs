@@ -29,17 +29,12 @@ internal sealed class RecommendedDesign(CapacitySettings settings, IJobRunner jo
     /// <exception cref="OperationCanceledException">The search was cancelled.</exception>
     public async Task<Found?> FindAsync(LoadedScenario subject, IProgressDisplay? display, CancellationToken cancellation)
     {
-        LoadedScenario start = ForOrder(OnListedCores(subject));
         tally.Recommending(isRunning: true);
         try
         {
-            PlanAnswer answer = await SearchFrom(start, cancellation).FindOrderAsync().ConfigureAwait(false);
-            // After its deadline, a search returns what it has.
-            cancellation.ThrowIfCancellationRequested();
-            string? text = (answer.Order?.Design ?? answer.Nearest) is { } design
-                ? DesignFile.TextOfStudy(start, DesignFile.Read(start, design, "recommended")) : null;
-            PlanChange[] assumed = Assumed(subject.Experiment, start.Experiment);
-            return new Found(answer with { Assumed = assumed }, [.. start.Overrides.Skip(subject.Overrides.Count)], text);
+            return await new SavedParts(jobs, tally, settings)
+                .OfAsync("order", subject, purpose => purpose == ProbePurpose.Recommendation, () => SearchAsync(subject, cancellation))
+                .ConfigureAwait(false);
         }
         catch (CapacityException problem)
         {
@@ -63,6 +58,18 @@ internal sealed class RecommendedDesign(CapacitySettings settings, IJobRunner jo
         static string Text(object? value) => value?.ToString()?.ToLowerInvariant() ?? "none";
         return [.. keys.Select(key => new PlanChange(key.Path, Text(key.Value(stated)), Text(key.Value(completed))))
             .Where(change => change.From != change.To)];
+    }
+
+    private async Task<Found> SearchAsync(LoadedScenario subject, CancellationToken cancellation)
+    {
+        LoadedScenario start = ForOrder(OnListedCores(subject));
+        PlanAnswer answer = await SearchFrom(start, cancellation).FindOrderAsync().ConfigureAwait(false);
+        // After its deadline, a search returns what it has.
+        cancellation.ThrowIfCancellationRequested();
+        string? text = (answer.Order?.Design ?? answer.Nearest) is { } design
+            ? DesignFile.TextOfStudy(start, DesignFile.Read(start, design, "recommended")) : null;
+        PlanChange[] assumed = Assumed(subject.Experiment, start.Experiment);
+        return new Found(answer with { Assumed = assumed }, [.. start.Overrides.Skip(subject.Overrides.Count)], text);
     }
 
     /// <summary>Completes a scenario for an order. A scenario without a public protocol describes no network that has clients, so it gets

@@ -2,6 +2,7 @@ using System.Collections.Concurrent;
 using Aurigraph.Capacity.Accuracy;
 using Aurigraph.Capacity.Ceilings;
 using Aurigraph.Capacity.Draws;
+using Aurigraph.Capacity.Planning;
 using Aurigraph.Capacity.Search;
 using Aurigraph.Capacity.Study;
 using Aurigraph.Experiment;
@@ -120,10 +121,19 @@ public sealed class StudyRun
         SearchSet searches, LoadedScenario scenario, ScenarioSearch search, CancellationToken cancellation)
     {
         CapacitySettings settings = searches.Order.Settings;
-        ScenarioCapacity found = await search.FindAsync(cancellation).ConfigureAwait(false);
+        var parts = new SavedParts(_jobs, _tally, settings);
+        // This probe may have run already for the service level, so it belongs to no part.
+        await search.IdleAsync(cancellation).ConfigureAwait(false);
+        (ScenarioCapacity found, IReadOnlyList<Probe> probed) =
+            await parts.OfAsync($"knee {search.Points}", scenario, _ => true, KneeAsync).ConfigureAwait(false);
+        searches.Log.Restore(scenario.Experiment, probed);
+        if (Keep(found).Knee is { } knee)
+            _probes.Estimated(new EarlyKnee(found.Name, knee.Mid, KneeBasis.Simulated));
         _probes.Entered(found.Name, found.NeedsBetterSettings ? SearchStage.Settings : SearchStage.Done);
-        found = Keep(found with { Likely = LikelyRangeOf(scenario, found) });
-        found = Keep(found with { Tuned = await DesignsFor(scenario, settings).SettingsAsync(found, cancellation).ConfigureAwait(false) });
+        BestSettings? tuned = await parts
+            .OfAsync("settings", scenario, _ => true, () => DesignsFor(scenario, settings).SettingsAsync(found, cancellation))
+            .ConfigureAwait(false);
+        found = Keep(found with { Tuned = tuned });
         _probes.Entered(found.Name, SearchStage.Done);
         if (found.Knee is null || _claims.RateOf(found) is not { } claimed)
             return found;
@@ -132,6 +142,12 @@ public sealed class StudyRun
         {
             ClaimMode = await ClaimModeSearch.FindAsync(probes, settings, found, claimed, searches.Log, cancellation).ConfigureAwait(false),
         });
+
+        async Task<(ScenarioCapacity, IReadOnlyList<Probe>)> KneeAsync()
+        {
+            ScenarioCapacity own = await search.FindAsync(cancellation).ConfigureAwait(false);
+            return (own with { Likely = LikelyRangeOf(scenario, own) }, searches.Log.Named(own.Name));
+        }
     }
 
     private static LikelyRange? LikelyRangeOf(LoadedScenario scenario, ScenarioCapacity found) => found.Knee is not { Mid: > 0 } knee
@@ -155,11 +171,14 @@ public sealed class StudyRun
         int place = _scenarios.Index().First(s => s.Item.Experiment.Name == subject.Name).Index;
         double planned = subject.Experiment.Workload.PeakRate;
         bool isSolved = study.Scenarios.Any(s => s.Sustains(planned));
+        var parts = new SavedParts(_jobs, _tally, order.Settings);
         Task<RecommendedDesign.Found?> design = isSolved || planned <= 0 || !order.Settings.PlansHardware
             ? Task.FromResult<RecommendedDesign.Found?>(null)
             : new RecommendedDesign(order.Settings, _jobs, _tally).FindAsync(_scenarios[place], display, cancellation);
-        Task<StepToTarget[]> steps = isSolved ? Task.FromResult<StepToTarget[]>([]) : DesignsFor(_scenarios[place], order.Settings)
-            .StepsAsync(subject, step => _tally.Announce("step", CapacityReport.EarlyStep(step)), cancellation);
+        Task<StepToTarget[]> steps = isSolved ? Task.FromResult<StepToTarget[]>([])
+            : parts.OfAsync("steps", _scenarios[place], purpose => purpose == ProbePurpose.Settings, () =>
+                DesignsFor(_scenarios[place], order.Settings)
+                    .StepsAsync(subject, step => _tally.Announce("step", CapacityReport.EarlyStep(step)), cancellation));
         Task<ScenarioContrast?> contrast = _scenarios.Count < 2 || study.Scenarios[0].Knee is not { Mid: > 0 } knee
             ? Task.FromResult<ScenarioContrast?>(null) : new ContrastStudy(ProbesFor(ProbePurpose.Contrast), order.Settings)
                 .FindAsync(_scenarios[0], knee.Mid, _scenarios[Math.Max(1, place)], cancellation);

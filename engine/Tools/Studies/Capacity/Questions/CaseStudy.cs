@@ -126,7 +126,11 @@ internal sealed class CaseStudy(LoadedScenario scenario, ScenarioCapacity found,
 
     private async Task<Answer> JudgeAsync(LoadedScenario variant, double? expected, CancellationToken cancellation)
     {
-        var judge = new DesignJudge(runner, settings with { IsThorough = false }, Counted(variant), new ProbeLog()) { Expected = expected };
+        var judge = new DesignJudge(runner, settings with { IsThorough = false }, Counted(variant), new ProbeLog())
+        {
+            Expected = expected,
+            Confirms = expected is not null && !settings.IsThorough,
+        };
         try
         {
             ScenarioCapacity judged = await judge.JudgeAsync(cancellation).ConfigureAwait(false);
