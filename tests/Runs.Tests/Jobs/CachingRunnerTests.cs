@@ -42,6 +42,22 @@ public sealed class CachingRunnerTests : IDisposable
         Assert.Single(said);
     }
 
+    [Fact]
+    public async Task What_a_result_shares_is_still_shared_when_it_is_reused()
+    {
+        var runner = new CachingRunner(new LocalRunner(1), _folder["jobs"]);
+        var shared = new Owner(["a"]);
+        Task<Owner[]> KeepAsync() => runner.KeepAsync(new EchoJob("both"), () => Task.FromResult<Owner[]>([shared, shared]));
+        await KeepAsync();
+
+        Owner[] reused = await KeepAsync();
+
+        Assert.Equal((1, "a"), (runner.Reused, reused[0].Names[0]));
+        Assert.Equal(reused[0], reused[1]);
+    }
+
+    private sealed record Owner(IReadOnlyList<string> Names);
+
     private async Task<(string Result, int Reused)> RunAsync(string text)
     {
         var runner = new CachingRunner(new LocalRunner(1), _folder.Path);

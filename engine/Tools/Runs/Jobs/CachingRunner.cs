@@ -53,10 +53,10 @@ public sealed class CachingRunner : IJobRunner
         if (Find(path, identity) is { } kept)
         {
             Interlocked.Increment(ref _reused);
-            return JobJson.Read<TResult>(kept);
+            return JobJson.ReadResult<TResult>(kept);
         }
         TResult result = await work().ConfigureAwait(false);
-        string json = JobJson.Write(result);
+        string json = JobJson.WriteResult(result);
         Save(path, $"{JobIdentity.Hash(identity + json)}\n{json}\n");
         return result;
     }

@@ -23,6 +23,16 @@ internal static class JobJson
         Converters = { new NodeNames(), new ApplicationNames(), new ProtocolNames() },
     };
 
+    /// <summary>Records compare their lists by reference, so what a result shares must stay shared. The identity of a job must not depend
+    /// on that.</summary>
+    private static readonly JsonSerializerOptions Sharing = new(Options) { ReferenceHandler = ReferenceHandler.Preserve };
+
+    /// <summary>Writes a result for a cache.</summary>
+    public static string WriteResult<T>(T result) => JsonSerializer.Serialize(result, Sharing);
+
+    /// <summary>Reads what <see cref="WriteResult"/> wrote.</summary>
+    public static T ReadResult<T>(string json) => JsonSerializer.Deserialize<T>(json, Sharing)!;
+
     public static string Write(object value) => JsonSerializer.Serialize(value, value.GetType(), Options);
 
     /// <summary>Reads what <see cref="Write"/> wrote.</summary>
