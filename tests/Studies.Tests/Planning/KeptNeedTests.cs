@@ -77,6 +77,14 @@ public sealed class KeptNeedTests
         Assert.Contains("`netting`", obstacle.Formula, StringComparison.Ordinal);
     }
 
+    [Fact]
+    public void An_order_has_a_core_for_rare_calls_beside_the_other_work_of_each_node()
+    {
+        Plan order = Cheapest(Load(Plain, "workload.mix=[{name: pay, share: 99.98%}, {name: rare, share: 0.02%, cpu: 400ms}]"), 300, OnAws);
+
+        Assert.All(order.Experiment.Deployment.Containers.Where(c => c.Role != NodeRole.Slim), c => Assert.True(c.Cores > 1, c.Id));
+    }
+
     [Theory]
     [InlineData(100, true)]
     [InlineData(1_000, false)]

@@ -1,5 +1,6 @@
 using Aurigraph.Capacity.Ceilings;
 using Aurigraph.Capacity.Orders;
+using Aurigraph.Capacity.SteadyStates;
 using Aurigraph.Experiment;
 using Aurigraph.Units;
 using static Aurigraph.Capacity.Planning.SearchConstants;
@@ -110,6 +111,8 @@ internal sealed class ContainerSizes(DesignSpace space, Shortage shortage)
         var kinds = whole.Deployment.Containers.ToDictionary(c => c.Id, KindOf, StringComparer.Ordinal);
         Dictionary<(NodeRole, int), double> ofKind = [];
         double[] ofHost = new double[design.Hosts.Count];
+        // A rare call needs little CPU time on average, but everything waits for it. On a core that it shares, it takes far longer.
+        int coresForCalls = space.Rules.IsForOrder && RareCalls.KindsOf(whole, space.Target).Length > 0 ? 1 : 0;
         double running = whole.Pauses is { } pauses ? pauses.Every.Mean.Seconds / (pauses.Every.Mean + pauses.Length.Mean).Seconds : 1;
         foreach (Layout layout in space.Conditions(whole).SelectMany(e => Layout.LeaderKinds(e).Select(leader => new Layout(e, leader))))
         {
@@ -125,7 +128,8 @@ internal sealed class ContainerSizes(DesignSpace space, Shortage shortage)
                 cores = Math.Max(cores, atLoad[c] / space.Rules.UtilisationMax);
                 // Contracts run only between pauses, and a design that lacks one thread for them gains nothing from other parts.
                 double threads = Math.Min(whole.ApplyParallelism, ContractThreads(whole, Math.Max(0.05, running - demand.Paused[c])));
-                cores = Math.Max(cores, container.Role == NodeRole.Slim ? 0 : threads);
+                if (container.Role != NodeRole.Slim)
+                    cores = Math.Max(cores + (coresForCalls * container.Nodes.Count), threads);
                 ofKind[kinds[container.Id]] = Math.Max(ofKind.GetValueOrDefault(kinds[container.Id]), cores);
             }
             for (int h = 0; h < ofHost.Length; h++)

@@ -53,10 +53,7 @@ public sealed record RareCalls(string Kind, double PerSecond, double ClusterSeco
     {
         ArgumentNullException.ThrowIfNull(design);
         ArgumentNullException.ThrowIfNull(target);
-        double longSeconds = target.FinalityLimits.Select(limit => limit.Seconds / 2).Append(LongSeconds).Min();
-        bool IsRareAndLong(TransactionKind kind) => kind.Share * ProbeCare.Usual.Transactions < CallsMin
-            && kind.CpuNs / 1e9 >= longSeconds && target.Tps * kind.Share * kind.CpuNs / 1e9 >= LoadShares.RefusedMax;
-        TransactionKind[] kinds = [.. design.Workload.Mix?.Kinds.Where(IsRareAndLong) ?? []];
+        TransactionKind[] kinds = KindsOf(design, target);
         if (kinds.MaxBy(kind => kind.CpuNs) is not { } longest)
             return null;
         // A guess: a cluster covers the time of a call. Most are shorter, but the long ones cause the scatter. Calls that queue form longer
@@ -78,4 +75,13 @@ public sealed record RareCalls(string Kind, double PerSecond, double ClusterSeco
     /// <param name="seconds">The length of the window.</param>
     public double Excess(double share, double allowed, double seconds) =>
         2 * (Math.Sqrt(share * seconds / ClusterSeconds) - Math.Sqrt(allowed * seconds / ClusterSeconds));
+
+    /// <summary>The kinds of a design's mix that are rare and long at a load.</summary>
+    internal static TransactionKind[] KindsOf(ExperimentDefinition design, PlanTarget target)
+    {
+        double longSeconds = target.FinalityLimits.Select(limit => limit.Seconds / 2).Append(LongSeconds).Min();
+        bool IsRareAndLong(TransactionKind kind) => kind.Share * ProbeCare.Usual.Transactions < CallsMin
+            && kind.CpuNs / 1e9 >= longSeconds && target.Tps * kind.Share * kind.CpuNs / 1e9 >= LoadShares.RefusedMax;
+        return [.. design.Workload.Mix?.Kinds.Where(IsRareAndLong) ?? []];
+    }
 }
