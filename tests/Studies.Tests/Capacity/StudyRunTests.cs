@@ -6,6 +6,7 @@ using Aurigraph.Experiment;
 using Aurigraph.Runs;
 using Aurigraph.Runs.Jobs;
 using Aurigraph.Runs.Progress;
+using Aurigraph.Runs.Tests;
 using Aurigraph.Scenarios;
 using Aurigraph.Studies.Capacity;
 
