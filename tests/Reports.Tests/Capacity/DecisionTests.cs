@@ -122,6 +122,16 @@ public sealed class DecisionTests
         + "(guessed prices), but it holds in 2 of 32 draws, and 29 are needed.", OtherHardware.Of(View(Searched)));
 
     [Fact]
+    public void A_lower_load_that_was_not_simulated_is_not_called_sustained()
+    {
+        CapacityStudy study = SampleDecisions.Searched(SampleStudies.Options, 800_000);
+        study = study with { Search = study.Search! with { Nearest = null, HighestOrder = study.Search.Nearest } };
+
+        Assert.Contains("By formulas, the highest load that can be ordered is 800,000 TPS.", OtherHardware.Of(View(study)),
+            StringComparison.Ordinal);
+    }
+
+    [Fact]
     public void A_design_that_falls_short_is_not_called_a_solution() => Assert.StartsWith("No hardware was found for 1,000,000 TPS.",
         OtherHardware.Of(View(SampleDecisions.Searched(SampleStudies.Options, 800_000))), StringComparison.Ordinal);
 

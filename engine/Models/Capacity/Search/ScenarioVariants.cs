@@ -1,7 +1,6 @@
 using Aurigraph.Capacity.Ceilings;
 using Aurigraph.Capacity.Curves;
 using Aurigraph.Capacity.Draws;
-using Aurigraph.Capacity.SteadyStates;
 using Aurigraph.Capacity.Study;
 using Aurigraph.Experiment;
 
@@ -40,9 +39,9 @@ internal sealed class ScenarioVariants(
     /// <summary>A knee that is only known as a range would hide the effect of any change.</summary>
     private bool IsRange => first.Undecided is not null;
 
-    /// <summary>Whether the lowest ceiling explains the knee: it is close, and the service level did not end the load.</summary>
-    private bool FollowsCeiling =>
-        refused is { Outcome: not SteadyOutcome.MissesServiceLevel } && _knee >= FullShare * bound && _knee * FullShare <= bound;
+    /// <summary>Whether the lowest ceiling explains the knee. So close to it, a missed service level is only the first sign of the
+    /// overload.</summary>
+    private bool FollowsCeiling => _knee >= FullShare * bound && _knee * FullShare <= bound;
 
     /// <summary>Whether formulas give the effects of inputs. Chance then matters little too, so there is only one seed.</summary>
     private bool CalculatesInputs => IsRange || settings.IsBeyondDoubt(scenario, _knee) || (FollowsCeiling && !settings.SimulatesVariants);

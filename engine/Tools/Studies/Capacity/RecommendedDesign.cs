@@ -63,7 +63,7 @@ internal sealed class RecommendedDesign(CapacitySettings settings, IJobRunner jo
     private async Task<Found> SearchAsync(LoadedScenario subject, CancellationToken cancellation)
     {
         LoadedScenario start = ForOrder(OnListedCores(subject));
-        PlanAnswer answer = await SearchFrom(start, cancellation).FindOrderAsync().ConfigureAwait(false);
+        PlanAnswer answer = await SearchFrom(start, cancellation).FindOrderAsync(settings.IsThorough).ConfigureAwait(false);
         // After its deadline, a search returns what it has.
         cancellation.ThrowIfCancellationRequested();
         string? text = (answer.Order?.Design ?? answer.Nearest) is { } design

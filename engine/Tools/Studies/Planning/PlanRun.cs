@@ -77,12 +77,14 @@ public sealed class PlanRun
         };
     }
 
-    /// <summary>Finds only the recommendation, or else the one for the highest rate that can be ordered.</summary>
+    /// <summary>Finds only the recommendation.</summary>
+    /// <param name="confirmsLower">If there is none, whether the order for the highest rate that has one is simulated too. Otherwise it
+    /// is only calculated.</param>
     /// <exception cref="UnsafeProbeException">A simulation violated a safety property.</exception>
-    internal async Task<PlanAnswer> FindOrderAsync()
+    internal async Task<PlanAnswer> FindOrderAsync(bool confirmsLower)
     {
         PlanAnswer answer = await new OrderSearch(_scenario, _target, _rules, _runner).FindAsync().ConfigureAwait(false);
-        if (answer is not { Order: null, HighestOrder.Target: { } lower })
+        if (!confirmsLower || answer is not { Order: null, HighestOrder.Target: { } lower })
             return answer;
         Order? nearest = (await OrderSearch.ForLower(_scenario, lower, _rules, _runner).FindAsync().ConfigureAwait(false)).Order;
         return answer with { Nearest = nearest is { Qualifies: true } ? nearest.Design : null, CalculatedTps = lower.Tps };
