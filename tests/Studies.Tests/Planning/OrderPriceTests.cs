@@ -104,7 +104,8 @@ public sealed class OrderPriceTests
         select (string[])
         [
             .. hardware, $"consensus.dissemination={dissemination}", $"consensus.appendDelay={delay}", "batching.maxDelay=30ms",
-            "workload.client.failover=true", "network.window=64MB", "mempool.maxBytes=200MB",
+            "workload.client.failover=true", "network.window=64MB", "mempool.maxBytes=200MB", "storage.state=memory",
+            "storage.checkpointInterval=5s",
         ]).Any(settings =>
         {
             LoadedScenario scenario = Load(Plain, settings);
