@@ -30,7 +30,7 @@ internal static class OtherHardware
             { Nearest: { } nearest } => $"No hardware was found for {need}. The nearest design sustains "
                 + $"{NumberFormat.Count(nearest.Target.Tps)} TPS and takes {Purchase(nearest)}.",
             { HighestOrder: { } highest } => $"No hardware was found for {need}. By formulas, the highest load that can be ordered is "
-                + $"{NumberFormat.Count(highest.Target.Tps)} TPS. To simulate such an order, run `plan` with that target.",
+                + $"{NumberFormat.Count(highest.Target.Tps)} TPS. To simulate such an order, make a plan with that target.",
             { First.Obstacle: { } obstacle } => $"No hardware was found for {need}: {obstacle.Formula}.",
             _ => $"No hardware was found for {need}.",
         };
