@@ -29,8 +29,8 @@ internal static class OtherHardware
                 + $"{Purchase(order.Design)}, but {order.Shortfall}.",
             { Nearest: { } nearest } => $"No hardware was found for {need}. The nearest design sustains "
                 + $"{NumberFormat.Count(nearest.Target.Tps)} TPS and takes {Purchase(nearest)}.",
-            { HighestOrder: { } highest } => $"No hardware was found for {need}. By formulas, the highest load that can be ordered is "
-                + $"{NumberFormat.Count(highest.Target.Tps)} TPS. To simulate such an order, make a plan with that target.",
+            { HighestOrder: { } highest } => $"No hardware was found for {need}. The formulas find machines for at most "
+                + $"{NumberFormat.Count(highest.Target.Tps)} TPS. To simulate that order, make a plan with this load as its target.",
             { First.Obstacle: { } obstacle } => $"No hardware was found for {need}: {obstacle.Formula}.",
             _ => $"No hardware was found for {need}.",
         };

@@ -127,7 +127,7 @@ public sealed class DecisionTests
         CapacityStudy study = SampleDecisions.Searched(SampleStudies.Options, 800_000);
         study = study with { Search = study.Search! with { Nearest = null, HighestOrder = study.Search.Nearest } };
 
-        Assert.Contains("By formulas, the highest load that can be ordered is 800,000 TPS.", OtherHardware.Of(View(study)),
+        Assert.Contains("The formulas find machines for at most 800,000 TPS.", OtherHardware.Of(View(study)),
             StringComparison.Ordinal);
     }
 

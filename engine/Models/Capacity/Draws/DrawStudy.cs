@@ -46,7 +46,7 @@ public sealed class DrawStudy
     /// <summary>The scenario.</summary>
     public IScenarioDraws Draws { get; }
 
-    /// <summary>What decides the points beside the scenario: their seed, and the dimension of each input.</summary>
+    /// <summary>The seed of the samples and the dimension of each input. With the scenario, they determine all samples.</summary>
     public string Points => $"{_seed} {string.Join(' ', _dimensions)}";
 
     /// <summary>The experiment of a draw; null when its values are not valid together.</summary>

@@ -91,8 +91,8 @@ public sealed record Plan
     /// <summary>Its lowest ceiling under any loss that it must survive, in transactions per second; infinite if it has none.</summary>
     public double Highest => (AfterLoss ?? Limit)?.Tps ?? double.PositiveInfinity;
 
-    /// <summary>Its layout, or those that came closest if the target cannot be reached. Empty for the scenario. They are
-    /// code, so a plan from a cache has none, and no search can start from it.</summary>
+    /// <summary>Its layout, or those that came closest if the target cannot be reached. Empty for the scenario. Layouts
+    /// contain code and are not saved, so this is null in a plan from a cache, and no search may start from such a plan.</summary>
     [field: JsonIgnore]
     internal IReadOnlyList<DesignLayout> Layouts { get; init; } = [];
 

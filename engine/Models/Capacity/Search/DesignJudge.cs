@@ -38,7 +38,7 @@ public sealed class DesignJudge(IProbeRunner runner, CapacitySettings settings, 
     /// <summary>Whether a study advises the design. Any other gets no restart if it misses its planned load beyond doubt.</summary>
     public bool IsAdvised { get; init; }
 
-    /// <summary>Whether the <see cref="Expected"/> load is known well enough to be only confirmed.</summary>
+    /// <summary>Whether the <see cref="Expected"/> load is a close estimate, so that the search only needs to confirm it.</summary>
     public bool Confirms { get; init; }
 
     /// <summary>The ceilings, lowest first.</summary>

@@ -41,7 +41,7 @@ public sealed class ProbeLog
             return [.. _probes.Where(p => p.Scenario.Name == name).Select(p => p.Probe)];
     }
 
-    /// <summary>Puts the result of <see cref="Named"/> from an earlier study in the place of this one's.</summary>
+    /// <summary>Replaces the probes of a scenario with saved ones, which <see cref="Named"/> returned.</summary>
     public void Restore(ExperimentDefinition scenario, IEnumerable<Probe> probes)
     {
         lock (_lock)

@@ -39,7 +39,7 @@ internal sealed class ScenarioVariants(
     /// <summary>A knee that is only known as a range would hide the effect of any change.</summary>
     private bool IsRange => first.Undecided is not null;
 
-    /// <summary>Whether the lowest ceiling explains the knee. So close to it, a missed service level is only the first sign of the
+    /// <summary>Whether the lowest ceiling explains the knee. Near that ceiling, a missed service level is only the first sign of an
     /// overload.</summary>
     private bool FollowsCeiling => _knee >= FullShare * bound && _knee * FullShare <= bound;
 

@@ -12,7 +12,7 @@ public interface IJobRunner
     Task<TResult> RunAsync<TResult>(IJob<TResult> job, CancellationToken cancellation)
         where TResult : class;
 
-    /// <summary>Does work in this process that may run jobs itself. A runner with a cache keeps its result like that of a job.</summary>
+    /// <summary>Runs work in this process; the work may start jobs. A runner with a cache saves the result, as it does for a job.</summary>
     /// <param name="input">All that the result depends on. Its type must be from the assembly that does the work.</param>
     /// <param name="work">The work.</param>
     Task<TResult> KeepAsync<TResult>(object input, Func<Task<TResult>> work)

@@ -23,8 +23,8 @@ internal static class JobJson
         Converters = { new NodeNames(), new ApplicationNames(), new ProtocolNames() },
     };
 
-    /// <summary>Records compare their lists by reference, so what a result shares must stay shared. The identity of a job must not depend
-    /// on that.</summary>
+    /// <summary>Records compare their lists by reference, so an object that occurs twice in a result must be read back as one object. Jobs
+    /// are written without this setting, because equal jobs must have the same identity.</summary>
     private static readonly JsonSerializerOptions Sharing = new(Options) { ReferenceHandler = ReferenceHandler.Preserve };
 
     /// <summary>Writes a result for a cache.</summary>

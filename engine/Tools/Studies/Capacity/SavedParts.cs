@@ -5,9 +5,9 @@ using Aurigraph.Runs.Jobs;
 
 namespace Aurigraph.Studies.Capacity;
 
-/// <summary>Keeps the long parts of a study in the cache of its simulations. Their formulas take almost as long as those, so a further
-/// question would otherwise wait for all of them again. A part that is reused counts with the effort that it once took, so that the
-/// report is the same.</summary>
+/// <summary>Saves the finished searches of a study in the cache of its simulations. Their calculations take almost as long as the
+/// simulations, and each further question would otherwise repeat them. A reused part reports its original effort, so that the report does
+/// not change.</summary>
 /// <param name="jobs">Has the cache, if there is one.</param>
 /// <param name="tally">Counts the probes.</param>
 /// <param name="settings">The settings of the study.</param>

@@ -78,8 +78,8 @@ public sealed class PlanRun
     }
 
     /// <summary>Finds only the recommendation.</summary>
-    /// <param name="confirmsLower">If there is none, whether the order for the highest rate that has one is simulated too. Otherwise it
-    /// is only calculated.</param>
+    /// <param name="confirmsLower">If the target is out of reach, the search calculates an order for the highest rate that is not. This
+    /// says whether that order is simulated too.</param>
     /// <exception cref="UnsafeProbeException">A simulation violated a safety property.</exception>
     internal async Task<PlanAnswer> FindOrderAsync(bool confirmsLower)
     {
