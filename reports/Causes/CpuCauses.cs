@@ -1,3 +1,4 @@
+using Aurigraph.Capacity.Planning;
 using Aurigraph.Experiment;
 using Aurigraph.Measurement;
 using Aurigraph.Measurement.Profiles;
@@ -53,7 +54,7 @@ internal sealed class CpuCauses(Evidence run, string finding, ResourceUse? use)
         bool isHostEnough = isHost && here.Sum(c => c.Cores) >= run.Factor * run.Deployment.HostOf(here[0])!.Cores;
         return Evidence.Found(CauseKinds.Cores, nodes > 1 ? $"{finding} {NumberFormat.Word(nodes)} nodes share those cores." : finding,
             $"Give {(isHostEnough ? "the hosts" : Evidence.Roles(peers))} {Times} as many cores.",
-            isHostEnough ? run.Changes.HostCores(peers, run.Factor) : run.Changes.Cores(peers, run.Factor));
+            run.Overrides(isHostEnough ? Upgrade.HostCores(run.Factor, peers) : Upgrade.Cores(run.Factor, peers)));
     }
 
     /// <summary>For one thread of a node in a container.</summary>
@@ -69,10 +70,7 @@ internal sealed class CpuCauses(Evidence run, string finding, ResourceUse? use)
             return Evidence.Found(CauseKinds.Thread, cause, $"Use cores that are {Times} as fast, or lower the load.", run.FasterCores);
         Container[] peers = run.Peers([container]);
         return Evidence.Found(CauseKinds.Thread, cause, "Spread the clients over twice as many business nodes, with twice the memory.",
-        [
-            .. run.Changes.OfContainers(peers, "nodes", c => Changes.Number(2 * c.Nodes.Count)),
-            .. run.Changes.Memory(peers, c => c.Memory * 2),
-        ]);
+            run.Overrides(Upgrade.Memory(c => c.Memory * 2, peers), design => design.Shaped(container.Role, now => (now.Count, 2 * now.Nodes))));
     }
 
     /// <summary>For a node that is slow at applying entries. Containers whose cores are full get more of them in any case.</summary>
@@ -97,7 +95,7 @@ internal sealed class CpuCauses(Evidence run, string finding, ResourceUse? use)
                 + $"{NumberFormat.Short(store.ApplyNs / 1e3)} µs on average.",
             $"Apply {lanes} transactions at a time{(few.Length > 0 ? ", on more cores" : "")}. "
                 + $"Those that share {(store.Execution.IsHotRecord ? "a record" : "an account")} still wait for each other.",
-            [$"node.applyParallelism={lanes}", .. run.Changes.Cores(few, run.Factor)]);
+            [$"node.applyParallelism={lanes}", .. run.Overrides(Upgrade.Cores(run.Factor, few))]);
     }
 
     private Container[] Executing => [.. run.Deployment.Containers.Where(c => c.Role != NodeRole.Slim)];

@@ -1,3 +1,4 @@
+using Aurigraph.Capacity.Planning;
 using Aurigraph.Experiment;
 using Aurigraph.Measurement;
 using Aurigraph.Units;
@@ -18,8 +19,6 @@ internal sealed class Evidence(RunResult result, ExperimentDefinition experiment
     public Deployment Deployment => experiment.Deployment;
 
     public bool ListsFaults => outline.ListsFaults;
-
-    public Changes Changes { get; } = new(experiment.Deployment, outline);
 
     /// <summary>By how much a saturated resource must grow for the offered load, from 2 to 32. A node that is behind refuses queries
     /// however little it lacks, so those say nothing.</summary>
@@ -42,6 +41,18 @@ internal sealed class Evidence(RunResult result, ExperimentDefinition experiment
 
     public static string Times(int factor) => factor == 2 ? "twice" : $"{NumberFormat.WordInside(factor)} times";
 
+    /// <summary>The overrides that make some changes, one after the other. Hosts grow with their containers, so that the scenario stays
+    /// valid.</summary>
+    public IEnumerable<string> Overrides(params Change[] changes)
+    {
+        Design design = outline.ContainerGroups.Count > 0 ? new(experiment, outline.ContainerGroups) : new(experiment);
+        return PlanChange.Briefly(design.Apply(Upgrade.OnLargerHosts(Settings.All(changes))), design);
+    }
+
+    /// <summary>The overrides that give some containers other memory limits.</summary>
+    public IEnumerable<string> Memory(IEnumerable<Container> containers, Func<Container, ByteCount> limit) =>
+        Overrides(Upgrade.Memory(limit, containers));
+
     /// <summary>The containers at a place that a bottleneck names: a container, a host, or a node. Empty for other places.</summary>
     public Container[] At(ResourcePlace place) => [.. Deployment.Containers.Where(c => place.IsAt(c.Id, c.Host, c.Nodes))];
 
@@ -49,7 +60,7 @@ internal sealed class Evidence(RunResult result, ExperimentDefinition experiment
     public Container[] At(string containerId) => At(ResourcePlace.OfContainer(containerId));
 
     /// <summary>The override for cores that are <see cref="Factor"/> times as fast.</summary>
-    public string FasterCores => $"machine.coreSpeed={Changes.Number(experiment.Machine.CoreSpeed * Factor)}";
+    public string FasterCores => $"machine.coreSpeed={Estimates.Number(experiment.Machine.CoreSpeed * Factor)}";
 
     /// <summary>All containers with the role of one of these. They do the same work, and any validator can become the leader, so a
     /// remedy must change all of them.</summary>

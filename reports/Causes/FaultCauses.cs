@@ -59,9 +59,9 @@ internal sealed class FaultCauses(Evidence run)
         }
         if (admitting.Length > 1)
             return Evidence.Found(CauseKinds.NodeDown, Cause, "Let clients turn to another node, as behind a load balancer.", Failover);
-        Container[] only = [.. run.Deployment.Containers.Where(c => c.Role == role)];
         return Evidence.Found(CauseKinds.NodeDown, $"{Cause} No other node admits transactions.",
-            "Add a second admitting node, and let clients turn to it.", [.. run.Changes.OfContainers(only, "count", _ => "2"), Failover]);
+            "Add a second admitting node, and let clients turn to it.",
+            [.. run.Overrides(design => design.Shaped(role, now => (2, now.Nodes))), Failover]);
     }
 
     /// <summary>For clients that found their gateway stopped or cut off.</summary>

@@ -60,7 +60,7 @@ internal sealed class LagCauses(Evidence run)
         double seconds = (double)snapshot.Bytes / rate;
         if (seconds * 1e3 < Math.Max(RateShareMin * snapshot.ElapsedMs, Explains * LagOf(node)))
             return null;
-        ByteCount faster = Changes.Size(Math.Max(4.0 * rate, snapshot.Bytes / SnapshotSeconds));
+        ByteCount faster = Estimates.Size(Math.Max(4.0 * rate, snapshot.Bytes / SnapshotSeconds));
         return Evidence.Found(CauseKinds.Snapshot,
             $"The log no longer had the entries that {node} needed, so the node got a snapshot of {NumberFormat.Bytes(snapshot.Bytes)}. "
                 + $"That takes {NumberFormat.Span(seconds)}, because `consensus.snapshotRate` allows only {NumberFormat.ByteRate(rate)}.",
@@ -116,12 +116,12 @@ internal sealed class LagCauses(Evidence run)
         {
             Container[] validators = [.. run.Deployment.Containers.Where(c => c.Role == NodeRole.Validator)];
             return Evidence.Found(CauseKinds.Window, $"{cause} That is its share of the memory that {feed.Publisher} has left.",
-                "Give the validators more memory, or move the node closer to one.", run.Changes.Memory(validators, c => c.Memory * 2));
+                "Give the validators more memory, or move the node closer to one.", run.Memory(validators, c => c.Memory * 2));
         }
         return window >= run.Experiment.Network.Window
             ? Evidence.Found(CauseKinds.Window, cause, "Raise `network.window`, or move the node closer to a validator.",
                 $"network.window={window * 4}")
             : Evidence.Found(CauseKinds.Window, cause, "Give the node more memory, or move it closer to a validator.",
-                run.Changes.Memory([container], c => c.Memory * 2));
+                run.Memory([container], c => c.Memory * 2));
     }
 }

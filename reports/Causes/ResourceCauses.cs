@@ -1,3 +1,4 @@
+using Aurigraph.Capacity.Planning;
 using Aurigraph.Experiment;
 using Aurigraph.Experiment.Faults;
 using Aurigraph.Measurement;
@@ -73,12 +74,12 @@ internal sealed class ResourceCauses(Evidence run)
         Container[] peers = run.Peers(containers);
         long taken = Scenario.Faults.OfType<MemoryFault>().Sum(fault => fault.Bytes.Bytes);
         string left = NumberFormat.Bytes(Math.Max(0, (containers[0].Memory - containers[0].FixedMemory).Bytes));
-        ByteCount LimitOf(Container c) => Changes.Size((2 * Math.Max(c.Memory.Bytes, c.FixedMemory.Bytes)) + taken);
+        ByteCount LimitOf(Container c) => Estimates.Size((2 * Math.Max(c.Memory.Bytes, c.FixedMemory.Bytes)) + taken);
         return Evidence.Found(CauseKinds.Memory,
             $"{finding} Runtime, cache and write buffers leave {left} for the load"
                 + (taken > 0 ? $", and faults take up to {NumberFormat.Bytes(taken)}." : "."),
             $"Give {Evidence.Roles(peers)} more memory: {NumberFormat.Bytes(LimitOf(containers[0]).Bytes)} for {containers[0].Id}.",
-            run.Changes.Memory(peers, LimitOf));
+            run.Memory(peers, LimitOf));
     }
 
     /// <summary>For containers that cannot start.</summary>
@@ -90,7 +91,7 @@ internal sealed class ResourceCauses(Evidence run)
         string processes = small.Any(c => c.Processes > 1) ? " Each node has a process of its own, and so its own copy of these." : "";
         return Evidence.Found(CauseKinds.Memory, $"Runtime, cache and write buffers alone exceed the memory limit.{processes}",
             $"Give {Evidence.Roles(small)} more memory, or lower `storage.cache` and `storage.writeBuffer`.",
-            run.Changes.Memory(small, c => Changes.Size(1.5 * Needed(c))));
+            run.Memory(small, c => Estimates.Size(1.5 * Needed(c))));
     }
 
     /// <summary>For rejections while no resource is saturated.</summary>
@@ -98,12 +99,12 @@ internal sealed class ResourceCauses(Evidence run)
     {
         MempoolSettings mempool = Scenario.Mempool;
         long byBytes = mempool.MaxBytes.Bytes / run.TransactionBytes, room = Math.Max(1, Math.Min(mempool.MaxTransactions, byBytes));
-        long larger = (long)Math.Min(1e9, Changes.Rounded(room * 2.0 * run.Factor));
+        long larger = (long)Math.Min(1e9, Estimates.Rounded(room * 2.0 * run.Factor));
         List<string> overrides = [];
         if (larger > mempool.MaxTransactions)
             overrides.Add($"mempool.maxTransactions={larger}");
         if (larger > byBytes)
-            overrides.Add($"mempool.maxBytes={Changes.Size((double)larger * run.TransactionBytes)}");
+            overrides.Add($"mempool.maxBytes={Estimates.Size((double)larger * run.TransactionBytes)}");
         return Evidence.Found(CauseKinds.Mempool,
             $"A node's mempool keeps each transaction until it is final, and has room for only {NumberFormat.Count(room)} of them.",
             $"Make room for {NumberFormat.Count(larger)} transactions in each mempool.", overrides);
@@ -129,22 +130,17 @@ internal sealed class ResourceCauses(Evidence run)
         (string passing, string which) = run.Deployment.GatewayHosts.Count == 1 ? ("All requests of clients pass through it.", "the")
             : ("The requests of clients are spread evenly over the gateways.", "each");
         return Evidence.Found(CauseKinds.Gateway, $"{finding} {passing}", $"Give {which} gateway {Times} as many cores{batches}.",
-            run.Changes.GatewayCores(run.Factor));
+            run.Overrides(Upgrade.Gateways(run.Factor)));
     }
 
     /// <summary>For a link that is narrow or loses packets.</summary>
     public Diagnosis Link(string finding)
     {
-        IEnumerable<string> Better(string path, LinkModel link)
-        {
-            if (!link.Bandwidth.IsUnlimited)
-                yield return $"{path}.bandwidth={Changes.BitRate(link.Bandwidth.BitsPerSecond * run.Factor)}";
-            if (link.Loss > 0)
-                yield return $"{path}.loss=0";
-        }
-
+        LinkModel link = Scenario.Network.Default;
+        LinkModel wider = link with { Bandwidth = Estimates.OfNetwork(link.Bandwidth, run.Factor) };
+        IEnumerable<string> better = run.Overrides(Settings.Of(e => e with { Network = e.Network with { Default = wider } }));
         return Evidence.Found(CauseKinds.Link, $"{finding} Its bandwidth, or its packet loss, limits what crosses it.",
-            $"Give the link {Times} the bandwidth, or less packet loss.", Better("network.default", Scenario.Network.Default));
+            $"Give the link {Times} the bandwidth, or less packet loss.", link.Loss > 0 ? better.Append("network.default.loss=0") : better);
     }
 
     private Diagnosis Nic(string finding, Container[] here, bool isReplicating)
@@ -155,13 +151,8 @@ internal sealed class ResourceCauses(Evidence run)
             return Evidence.Found(CauseKinds.Nic, $"{finding} The leader sends every transaction to every follower.",
                 "Let the business nodes send their transactions to all validators.", "consensus.dissemination=parallel");
         }
-        Container[] peers = run.Peers(here);
-        string Faster(Bandwidth now) => Changes.BitRate(now.BitsPerSecond * run.Factor);
-        List<string> overrides =
-            [.. run.Changes.OfHosts(peers, "nic", host => host.Nic is { IsUnlimited: false } nic ? Faster(nic) : null)];
-        if (!Scenario.Network.Nic.IsUnlimited && peers.Any(c => run.Deployment.HostOf(c)?.Nic is null))
-            overrides.Add($"network.nic={Faster(Scenario.Network.Nic)}");
-        return Evidence.Found(CauseKinds.Nic, finding, $"Use NICs with {Times} the bandwidth.", overrides);
+        return Evidence.Found(CauseKinds.Nic, finding, $"Use NICs with {Times} the bandwidth.",
+            run.Overrides(Upgrade.Nics(nic => Estimates.OfNetwork(nic, run.Factor), run.Peers(here))));
     }
 
     private Diagnosis Window(string finding)
@@ -175,7 +166,7 @@ internal sealed class ResourceCauses(Evidence run)
                 "Remove that limit.", "mempool.maxInFlight=0");
         }
         string cause = $"{finding} A node may have only {NumberFormat.Bytes(window.Bytes)} on the way to the validators.";
-        ByteCount larger = Changes.Size(window.Bytes * factor);
+        ByteCount larger = Estimates.Size(window.Bytes * factor);
         string[] connection = larger > Scenario.Network.Window ? [$"network.window={larger}"] : [];
         if (Scenario.Batching.Window is not null)
             return Evidence.Found(CauseKinds.Window, cause, "Raise `batching.window`.", [$"batching.window={larger}", .. connection]);
@@ -184,6 +175,6 @@ internal sealed class ResourceCauses(Evidence run)
         Container[] validators = [.. run.Deployment.Containers.Where(c => c.Role == NodeRole.Validator)];
         return Evidence.Found(CauseKinds.Window, $"{cause} That follows from the memory that the validators have left.",
             "Give the validators more memory.",
-            run.Changes.Memory(validators, c => Changes.Size(c.Memory.Bytes + ((c.Memory - c.FixedMemory).Bytes * factor))));
+            run.Memory(validators, c => Estimates.Size(c.Memory.Bytes + ((c.Memory - c.FixedMemory).Bytes * factor))));
     }
 }

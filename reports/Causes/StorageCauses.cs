@@ -1,3 +1,4 @@
+using Aurigraph.Capacity.Planning;
 using Aurigraph.Experiment;
 using Aurigraph.Measurement;
 using Aurigraph.Measurement.Profiles;
@@ -32,12 +33,12 @@ internal sealed class StorageCauses(Evidence run)
             ? $"{finding} {DiskCause.Of(run.Experiment, place.Id, reads)}".TrimEnd() : finding;
         if (work == WorkKind.Checkpoints && Array.Find(users, c => c.Role != NodeRole.Slim) is { } writer)
             return Checkpoints(finding, writer);
-        IEnumerable<string> faster = FasterDisks(run.Peers(users), run.Factor);
+        IEnumerable<string> faster = run.Overrides(FasterDisks(run.Peers(users), run.Factor));
         string remedy = $"Use disks with {Evidence.Times(run.Factor)} the bandwidth and faster syncs";
         return work != WorkKind.LogReads
             ? Evidence.Found(CauseKinds.DiskWrites, cause, $"{remedy}, or put fewer nodes on each disk.", faster)
             : Evidence.Found(CauseKinds.DiskReads, cause, $"{remedy}, and give the validators more memory for the page cache.",
-                [.. faster, .. run.Changes.Memory([.. run.Peers(users).Where(c => c.Role == NodeRole.Validator)], c => c.Memory * 2)]);
+                [.. faster, .. run.Memory([.. run.Peers(users).Where(c => c.Role == NodeRole.Validator)], c => c.Memory * 2)]);
     }
 
     /// <summary>For nodes that wait for their state store. Records stay on disk, so only a cache spares their reads.</summary>
@@ -68,24 +69,22 @@ internal sealed class StorageCauses(Evidence run)
     private Diagnosis FasterReads(string cause)
     {
         Container[] executing = [.. run.Deployment.Containers.Where(c => c.Role != NodeRole.Slim)];
-        string? Iops(DiskModel disk) => double.IsFinite(disk.ReadIops) ? $"{Changes.Number(disk.ReadIops * run.Factor)}/s" : null;
+        Change reads = Upgrade.Disks(
+            disk => disk with { ReadIops = disk.ReadIops * run.Factor, ReadLatency = disk.ReadLatency / run.Factor }, executing);
         return Evidence.Found(CauseKinds.DiskReads, cause,
             "Keep the load lower until the cache has filled, or use disks with faster reads. A larger cache would not help.",
-            [
-                .. FasterDisks(executing, run.Factor), .. OfDisks(executing, "readIops", Iops),
-                .. OfDisks(executing, "readLatency", disk => (disk.ReadLatency / run.Factor).ToString()),
-            ]);
+            run.Overrides(FasterDisks(executing, run.Factor), reads));
     }
 
     private Diagnosis LargerCache(string cause)
     {
         Container[] executing = [.. run.Deployment.Containers.Where(c => c.Role != NodeRole.Slim)];
-        ByteCount cache = executing.Max(c => Changes.Size(c.CacheIn(run.Experiment.Storage).Bytes * (double)run.Factor));
+        ByteCount cache = executing.Max(c => Estimates.Size(c.CacheIn(run.Experiment.Storage).Bytes * (double)run.Factor));
         // A container's own cache, which every order states, would replace a change of the key for all nodes.
-        IEnumerable<string> caches = run.Changes.OfContainers(executing, "storage.cache", _ => cache.ToString());
+        Change caches = design => design.WithEntries(executing, c => c.WithCache(run.Experiment.Storage, cache));
         return Evidence.Found(CauseKinds.DiskReads, cause,
             "Give the state stores a larger cache. If the records are much larger than any cache, use disks with faster reads.",
-            [.. caches, .. run.Changes.Memory(executing, c => c.Memory + (cache * c.Processes))]);
+            run.Overrides(caches, Upgrade.Memory(c => c.Memory + (cache * c.Processes), executing)));
     }
 
     private Diagnosis BalancesInMemory(string cause)
@@ -99,7 +98,7 @@ internal sealed class StorageCauses(Evidence run)
             $"Keep the balances in memory. That takes {NumberFormat.Bytes(perNode.Bytes)} per node, {room}.",
             [
                 "storage.state=memory", $"storage.checkpointInterval={CheckpointInterval}",
-                .. run.Changes.Memory(tight, c => Changes.Size(FixedOf(c) + Math.Max(FixedOf(c) / 2, (c.Memory - c.FixedMemory).Bytes))),
+                .. run.Memory(tight, c => Estimates.Size(FixedOf(c) + Math.Max(FixedOf(c) / 2, (c.Memory - c.FixedMemory).Bytes))),
             ]);
     }
 
@@ -133,7 +132,8 @@ internal sealed class StorageCauses(Evidence run)
     private Diagnosis SlowMerging(string cause) => run.Experiment.Storage.IsOnDisk && !run.Experiment.RecordLimits().HasRecords
         ? BalancesInMemory(cause) with { Kind = CauseKinds.DiskWrites }
         : MoreMergeThreads(cause)
-            ?? Evidence.Found(CauseKinds.DiskWrites, cause, "Use faster disks.", FasterDisks([.. run.Deployment.Containers], FasterDisk));
+            ?? Evidence.Found(CauseKinds.DiskWrites, cause, "Use faster disks.",
+                run.Overrides(FasterDisks(run.Deployment.Containers, FasterDisk)));
 
     /// <summary>Null unless merging the offered load needs more CPU time than its threads have.</summary>
     private Diagnosis? MoreMergeThreads(string cause)
@@ -149,7 +149,7 @@ internal sealed class StorageCauses(Evidence run)
         int factor = (int)Math.Ceiling(small.Select(c => 2.0 * threads * c.Processes / c.Cores).DefaultIfEmpty().Max());
         return Evidence.Found(CauseKinds.DiskWrites, $"{cause} A process merges on {Counted.Of(store.MergeThreads, "thread")}.",
             $"Merge on {threads} threads{(small.Length > 0 ? ", and add cores for them" : "")}.",
-            [$"storage.mergeThreads={threads}", .. small.Length > 0 ? run.Changes.Cores(small, factor) : []]);
+            [$"storage.mergeThreads={threads}", .. run.Overrides(Upgrade.Cores(factor, small))]);
     }
 
     /// <summary>A node has refused a snapshot for lack of disk space.</summary>
@@ -168,7 +168,7 @@ internal sealed class StorageCauses(Evidence run)
         DiskRoom[] disks = [.. DiskFootprint.Disks(run.Deployment).Where(disk => disk.Size is not null)];
         string[] overrides = LargerDisks(disks.Where(d => run.Result.FullDisks.Any(f => f.Owner == d.Owner)), lacking: 0);
         IEnumerable<Container> sharing = disks.FirstOrDefault(d => d.Owner == first.Owner)?.Containers ?? [container];
-        string larger = $"Use disks of {NumberFormat.DiskSize(Changes.Size(Math.Max(2 * first.Size, sharing.Sum(Needed))).Bytes)}";
+        string larger = $"Use disks of {NumberFormat.DiskSize(Estimates.Size(Math.Max(2 * first.Size, sharing.Sum(Needed))).Bytes)}";
         (string growth, string remedy) = sharing.MaxBy(Needed)! switch
         {
             var archive when DiskFootprint.Archives(archive) => (
@@ -213,39 +213,22 @@ internal sealed class StorageCauses(Evidence run)
             : container.Role == NodeRole.Validator ? LogBytes : 0));
 
     /// <summary>Multiplies the bandwidth of the disks of some containers, and divides the time of a sync.</summary>
-    public IEnumerable<string> FasterDisks(Container[] containers, int factor) =>
-    [
-        .. OfDisks(containers, "bandwidth", d => d.Writes.IsUnlimited ? null : $"{Changes.Size(d.Writes.BytesPerSecond * factor)}/s"),
-        .. OfDisks(containers, "syncLatency", disk => (disk.SyncLatency / factor).ToString()),
-    ];
-
-    /// <summary>The overrides that set one figure of the disks of some containers, wherever the scenario states that figure.</summary>
-    private IEnumerable<string> OfDisks(Container[] containers, string key, Func<DiskModel, string?> value)
+    public static Change FasterDisks(IEnumerable<Container> containers, int factor) => Upgrade.Disks(disk => disk with
     {
-        string? ValueOf(HostDisk? disk) => value(DiskModel.Of(run.Experiment.Costs, disk));
-        Container[] sharing = [.. containers.Where(c => !c.HasOwnDisk)], withVolumes = [.. containers.Where(c => c.Volume is not null)];
-        IEnumerable<string> stated =
-        [
-            .. run.Changes.OfHosts(sharing, $"disk.{key}", host => ValueOf(host.Disk)),
-            .. run.Changes.OfContainers(withVolumes, $"volume.{key}", c => ValueOf(c.Volume)),
-        ];
-        return sharing.Length + withVolumes.Length == containers.Length || ValueOf(null) is not { } ofTable ? stated
-            : [.. stated, $"costs.disk{char.ToUpperInvariant(key[0])}{key[1..]}={ofTable}"];
-    }
+        Writes = Estimates.OfDisk(disk.Writes, factor),
+        Reads = Estimates.OfDisk(disk.Reads, factor),
+        SyncLatency = disk.SyncLatency / factor,
+    }, containers);
 
     /// <summary>The changes that enlarge some disks, and those of the same kind, by at least so many bytes.</summary>
     private string[] LargerDisks(IEnumerable<DiskRoom> disks, long lacking)
     {
         Container[] peers = run.Peers([.. disks.SelectMany(d => d.Containers)]);
-        string SizeFor(ByteCount now, IEnumerable<Container> users) =>
-            Changes.Size(Math.Max(now.Bytes + Math.Max(now.Bytes, 2 * lacking), users.Sum(Needed))).ToString();
-        return
-        [
-            .. run.Changes.OfContainers([.. peers.Where(c => c.DiskSize is not null)], "disk.size", c => SizeFor(c.DiskSize!.Value, [c])),
-            .. run.Changes.OfContainers([.. peers.Where(c => c.Volume?.Size is not null)], "volume.size",
-                c => SizeFor(c.Volume!.Size!.Value, [c])),
-            .. run.Changes.OfHosts([.. peers.Where(c => !c.HasOwnDisk)], "disk.size",
-                host => host.Disk?.Size is { } size ? SizeFor(size, run.Deployment.OnDiskOf(host.Id)) : null),
-        ];
+        ByteCount? Larger(ByteCount? size, IEnumerable<Container> users) => size is not { Bytes: var now } ? null
+            : Estimates.Size(Math.Max(now + Math.Max(now, 2 * lacking), users.Sum(Needed)));
+        Container OfContainer(Container c) =>
+            c with { DiskSize = Larger(c.DiskSize, [c]), Volume = c.Volume is { } own ? own with { Size = Larger(own.Size, [c]) } : null };
+        Host OfHost(Host host) => host.WithDiskSize(Larger(host.Disk?.Size, run.Deployment.OnDiskOf(host.Id)));
+        return [.. run.Overrides(design => design.WithEntries(peers, OfContainer).WithHostsOf(peers.Where(c => !c.HasOwnDisk), OfHost))];
     }
 }

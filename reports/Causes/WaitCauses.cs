@@ -59,14 +59,14 @@ internal sealed class WaitCauses(Evidence run)
         double openMs = Math.Min(Scenario.Batching.MaxDelay.Milliseconds, run.Result.Phases.Batching.P95 / 0.9 ?? double.MaxValue);
         double shorterMs = Math.Min(openMs / 2, (limitMs > 0 ? limitMs : openMs) / Shorter);
         string cause = $"{finding} A transaction waits up to {Scenario.Batching.MaxDelay} for its batch to close.";
-        string sooner = $"batching.maxDelay={Duration.FromMilliseconds(Changes.Rounded(Math.Max(0.01, shorterMs)))}";
+        string sooner = $"batching.maxDelay={Duration.FromMilliseconds(Estimates.Rounded(Math.Max(0.01, shorterMs)))}";
         // Writes share their syncs when a disk gets full, but reads then have to wait for each of those.
         int times = (int)Math.Ceiling(run.Result.Containers.Max(c => c.DiskUtilisation) * openMs / shorterMs / LoadShares.Queueing);
         if (times <= 1 || !(run.Result.Storage.ReadsPerTransaction > 0))
             return Evidence.Found(CauseKinds.BatchDelay, cause, "Close batches sooner. That costs more CPU time and syncs.", sooner);
         return Evidence.Found(CauseKinds.BatchDelay, cause,
             $"Close batches sooner. The disks may then have to be {Evidence.Times(times)} as fast, because each batch needs a sync.",
-            [sooner, .. new StorageCauses(run).FasterDisks([.. run.Deployment.Containers], times)]);
+            [sooner, .. run.Overrides(StorageCauses.FasterDisks(run.Deployment.Containers, times))]);
     }
 
     /// <summary>Whether a wait for the ledger is about as long as one round of ordinary batches, so that no queue has formed.</summary>
@@ -79,7 +79,7 @@ internal sealed class WaitCauses(Evidence run)
         string? region = Array.Find(all, c => c.Role == Scenario.Workload.SubmitTo)?.Region;
         return Scenario.Network.Links.Count == 0 || region is null
             ? [$"network.default.latency={Scenario.Network.Default.Latency.Mean / Shorter}"]
-            : [.. run.Changes.OfContainers(all, "region", _ => region), .. run.Changes.OfHosts(all, "region", _ => region)];
+            : run.Overrides(design => design.WithEntries(all, c => c with { Region = region }).WithHostsOf(all, h => h with { Region = region }));
     }
 
     private Diagnosis Pauses(string finding) => Scenario.Pauses is null
@@ -92,5 +92,5 @@ internal sealed class WaitCauses(Evidence run)
     private Diagnosis Processing(string finding) => _resources.SerialSection()
         ?? (run.Result.Bottleneck.Utilisation >= LoadShares.Queueing ? _resources.Of(run.Result.Bottleneck) : null)
         ?? Evidence.Found(CauseKinds.Cores, finding + MixCauses.Of(run, WorkKind.Hashes), "Use faster cores.", run.FasterCores,
-            $"machine.cryptoSpeed={Changes.Number(Scenario.Machine.CryptoSpeed * run.Factor)}");
+            $"machine.cryptoSpeed={Estimates.Number(Scenario.Machine.CryptoSpeed * run.Factor)}");
 }

@@ -1,20 +1,40 @@
 using Aurigraph.Applications.Mixes;
 using Aurigraph.Experiment;
+using MathNet.Numerics;
+using MathNet.Numerics.RootFinding;
 
 namespace Aurigraph.Capacity.Ceilings;
 
 /// <summary>A lower bound on the wait behind the calls of a mix. Later batches execute only after a call has ended, however many threads
 /// there are. So a transaction waits longer than t if some call has more than t left. By the M/G/∞ queue, the number of such calls has a
-/// Poisson distribution, whose mean is the sum of rate × (CPU time − t) over the kinds.</summary>
+/// Poisson distribution, whose mean is the sum of rate × (CPU time − t) over the kinds.
+/// <para>Calls that outlast many batches also queue behind each other, since only those of one batch run side by side. For each such kind,
+/// the wait is at least that of an M/D/1 queue (Erlang, 1909).</para></summary>
 /// <param name="Kinds">The kinds of the mix; empty without one.</param>
 /// <param name="Tps">The rate that a transaction meets on average, per second. Most transactions of a load in bursts meet its high
 /// rate.</param>
 internal sealed record LongCalls(IReadOnlyList<TransactionKind> Kinds, double Tps)
 {
+    /// <summary>A call that lasts for fewer batches seldom finds another before it, because batches come at regular times.</summary>
+    private const double BatchesMin = 4;
+
+    /// <summary>The terms of Erlang's sum alternate, and lose their digits for waits of more than so many calls.</summary>
+    private const double QueuedMax = 10;
+
     public static LongCalls None { get; } = new([], 0);
 
-    public static LongCalls Of(ExperimentDefinition experiment, double tps) =>
-        experiment.Workload.Mix is { } mix ? new(mix.Kinds, tps * Unevenness(experiment.Workload.Burst, mix.Kinds)) : None;
+    /// <summary>The longest time for which a batch stays open, seconds; infinite if a batch waits for the one before.</summary>
+    private double BatchSeconds { get; init; }
+
+    /// <summary>The mean rate, per second. Bursts only lengthen a queue, so this one gives a lower bound.</summary>
+    private double MeanTps { get; init; }
+
+    public static LongCalls Of(ExperimentDefinition experiment, double tps) => experiment.Workload.Mix is not { } mix ? None
+        : new(mix.Kinds, tps * Unevenness(experiment.Workload.Burst, mix.Kinds))
+        {
+            BatchSeconds = experiment.Batching is { Policy: not BatchingPolicy.Waiting } timed ? timed.MaxDelay.Seconds : double.PositiveInfinity,
+            MeanTps = tps,
+        };
 
     /// <summary>Seconds that a quantile of the transactions waits at least.</summary>
     /// <param name="share">The quantile, 0 to 1.</param>
@@ -27,7 +47,7 @@ internal sealed record LongCalls(IReadOnlyList<TransactionKind> Kinds, double Tp
         {
             rate += Tps * kind.Share;
             busy += Tps * kind.Share * kind.CpuNs / 1e9;
-            wait = Math.Max(wait, (busy - callsAllowed) / rate);
+            wait = Math.Max(wait, Math.Max((busy - callsAllowed) / rate, QueuedWait(kind, share)));
         }
         return wait;
     }
@@ -38,6 +58,20 @@ internal sealed record LongCalls(IReadOnlyList<TransactionKind> Kinds, double Tp
         TransactionKind longest = Kinds.Where(kind => kind.Share > 0).MaxBy(kind => kind.CpuNs)!;
         return $"calls of the kind `{longest.Name}` take {Figures.Time(longest.CpuNs / 1e9)} each, and hold up "
             + $"{Figures.Number(100 * (1 - share))} % of the transactions for at least {Figures.Time(Wait(share))}";
+    }
+
+    /// <summary>The share of the arrivals at an M/D/1 queue that wait for at most so many calls.</summary>
+    private static double Within(double calls, double busy) => (1 - busy) * Enumerable.Range(0, (int)calls + 1)
+        .Sum(k => Math.Pow(busy * (k - calls), k) / SpecialFunctions.Factorial(k) * Math.Exp(busy * (calls - k)));
+
+    private double QueuedWait(TransactionKind kind, double share)
+    {
+        double seconds = kind.CpuNs / 1e9, calls = MeanTps * kind.Share;
+        if (seconds <= BatchesMin * BatchSeconds)
+            return 0;
+        double busy = seconds * (BatchSeconds > 0 ? (1 - Math.Exp(-calls * BatchSeconds)) / BatchSeconds : calls);
+        return busy <= 1 - share ? 0 : busy >= 1 || Within(QueuedMax, busy) <= share ? QueuedMax * seconds
+            : seconds * Brent.FindRoot(queued => Within(queued, busy) - share, 0, QueuedMax, accuracy: 1e-6);
     }
 
     /// <summary>The mean square of the rate, relative to the square of its mean. Bursts shorter than a call do not count.</summary>

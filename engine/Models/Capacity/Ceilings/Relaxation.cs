@@ -1,3 +1,4 @@
+using Aurigraph.Capacity.Planning;
 using Aurigraph.Experiment;
 using Aurigraph.NetworkModels;
 using Aurigraph.Units;
@@ -19,8 +20,11 @@ public static class Relaxation
         ArgumentNullException.ThrowIfNull(experiment);
         if (!(factor >= 1))
             throw new ArgumentOutOfRangeException(nameof(factor), factor, "The factor must be at least 1.");
-        CostTable costs = experiment.Costs;
-        NetworkModel network = experiment.Network;
+        (CostTable costs, NetworkModel network) = (experiment.Costs, experiment.Network);
+        ExperimentDefinition With(Change change) => change(new Design(experiment)).Experiment;
+        Change fasterDisks = Upgrade.Disks(disk => Faster(disk, factor));
+        if (WithCores(experiment, resource) is { } containers)
+            return With(Upgrade.Cores(factor, containers));
         return resource switch
         {
             Resources.VerificationCpu => experiment with { Costs = costs with { VerifySignatureNs = costs.VerifySignatureNs / factor } },
@@ -31,27 +35,22 @@ public static class Relaxation
                 with { SerialPerTransactionNs = costs.SerialPerTransactionNs / factor, SerialPerCopyNs = costs.SerialPerCopyNs / factor } },
             Resources.EventLoop or Resources.StreamLoop => experiment with { Costs = FasterLoop(costs, factor) },
             Resources.LogWriter or Resources.ArchiveWriter =>
-                Disks(experiment with { Costs = Cheaper(costs, factor, LimitedResources.LogWriter) }, factor),
+                With(Settings.All(Settings.Of(e => e with { Costs = Cheaper(costs, factor, LimitedResources.LogWriter) }), fasterDisks)),
             Resources.Checkpoints when experiment.Storage.WritesWholeCheckpoints =>
                 experiment with { Costs = Cheaper(costs, factor, LimitedResources.WholeCheckpoints) },
             Resources.Checkpoints => experiment with { Costs =
                 Cheaper(costs, factor, LimitedResources.IncrementalCheckpoints) },
             Resources.Gateway => experiment with { Costs = Cheaper(costs, factor, LimitedResources.Gateways) },
-            Resources.AdmissionCpu => Cores(experiment, factor, c => c.Role == experiment.Workload.SubmitTo),
-            Resources.ValidatorCpu => Cores(experiment, factor, c => c.Role == NodeRole.Validator),
-            Resources.BusinessCpu => Cores(experiment, factor, c => c.Role == NodeRole.Business),
-            Resources.SlimCpu => Cores(experiment, factor, c => c.Role == NodeRole.Slim),
-            Resources.Quota => Cores(experiment, factor, c => c.CpuLimit == CpuLimit.Quota),
-            Resources.HostCpu => Hosts(experiment, h => h with { Cores = More(h.Cores, factor) }),
-            Resources.Memory => Memory(experiment, factor),
+            Resources.HostCpu => With(Upgrade.HostCores(factor)),
+            Resources.Memory => With(Upgrade.Memory(factor)),
             Resources.LeaderEgress or Resources.LeaderIngress or Resources.OriginEgress or Resources.ValidatorIngress
                 or Resources.StreamEgress or Resources.StreamIngress
-                or Resources.HostEgress or Resources.HostIngress => Nics(experiment, factor),
+                or Resources.HostEgress or Resources.HostIngress => With(Upgrade.Nics(nic => Times(nic, factor))),
             Resources.LocalLane => experiment
                 with { Network = network with { Local = network.Local with { Bandwidth = Times(network.Local.Bandwidth, factor) } } },
             Resources.RegionLink => Links(experiment, l => l with { Bandwidth = Times(l.Bandwidth, factor) }),
             Resources.TcpLoss => Links(experiment, l => l with { Loss = l.Loss / factor / factor }),
-            Resources.DiskBandwidth or Resources.StreamDisk => Disks(experiment, factor),
+            Resources.DiskBandwidth or Resources.StreamDisk => With(fasterDisks),
             Resources.StoreReads => experiment with { Costs = costs with { StoreReadAhead = costs.StoreReadAhead * factor } },
             Resources.InFlightCap =>
                 experiment with { Mempool = experiment.Mempool with { MaxInFlight = More(experiment.Mempool.MaxInFlight, factor) } },
@@ -75,25 +74,25 @@ public static class Relaxation
     /// <returns>At least <paramref name="factor"/>. If containers differ, the smallest of their factors.</returns>
     public static double Achieved(ExperimentDefinition experiment, string resource, double factor)
     {
-        IEnumerable<double> cores = resource switch
-        {
-            Resources.AdmissionCpu => Cores(experiment, c => c.Role == experiment.Workload.SubmitTo),
-            Resources.ValidatorCpu => Cores(experiment, c => c.Role == NodeRole.Validator),
-            Resources.BusinessCpu => Cores(experiment, c => c.Role == NodeRole.Business),
-            Resources.SlimCpu => Cores(experiment, c => c.Role == NodeRole.Slim),
-            Resources.Quota => Cores(experiment, c => c.CpuLimit == CpuLimit.Quota),
-            Resources.HostCpu => experiment.Deployment.Hosts.Select(h => (double)h.Cores),
-            _ => [],
-        };
-        return cores.Select(n => MoreCores(n, factor) / n).DefaultIfEmpty(factor).Min();
+        IEnumerable<double> cores = resource == Resources.HostCpu ? experiment.Deployment.Hosts.Select(h => (double)h.Cores)
+            : WithCores(experiment, resource)?.Select(c => c.Cores) ?? [];
+        return cores.Select(n => Upgrade.MoreCores(n, factor) / n).Where(achieved => achieved > 1).DefaultIfEmpty(factor).Min();
     }
 
-    private static IEnumerable<double> Cores(ExperimentDefinition experiment, Func<Container, bool> which) =>
-        experiment.Deployment.Containers.Where(which).Select(c => c.Cores);
-
-    /// <summary>Whole cores stay whole; a part of a core, which is a quota, grows by exactly the factor.</summary>
-    private static double MoreCores(double cores, double factor) =>
-        double.IsInteger(cores) ? More((int)cores, factor) : cores * factor;
+    /// <summary>The containers whose cores a resource stands for; null if it is another kind of resource.</summary>
+    private static IEnumerable<Container>? WithCores(ExperimentDefinition experiment, string resource)
+    {
+        IReadOnlyList<Container> all = experiment.Deployment.Containers;
+        return resource switch
+        {
+            Resources.AdmissionCpu => all.Where(c => c.Role == experiment.Workload.SubmitTo),
+            Resources.ValidatorCpu => all.Where(c => c.Role == NodeRole.Validator),
+            Resources.BusinessCpu => all.Where(c => c.Role == NodeRole.Business),
+            Resources.SlimCpu => all.Where(c => c.Role == NodeRole.Slim),
+            Resources.Quota => all.Where(c => c.CpuLimit == CpuLimit.Quota),
+            _ => null,
+        };
+    }
 
     private static int More(int value, double factor) => (int)Math.Min(int.MaxValue, Math.Ceiling((value * factor) - 1e-9));
 
@@ -101,29 +100,8 @@ public static class Relaxation
 
     private static Bandwidth Times(Bandwidth bandwidth, double factor) => new(bandwidth.BytesPerSecond * factor);
 
-    private static ExperimentDefinition Cores(ExperimentDefinition experiment, double factor, Func<Container, bool> which) =>
-        Containers(experiment, c => which(c) ? c with { Cores = MoreCores(c.Cores, factor) } : c);
-
-    private static ExperimentDefinition Memory(ExperimentDefinition experiment, double factor) =>
-        Hosts(Containers(experiment, c => c with { Memory = More(c.Memory, factor) }), h => h with { Memory = More(h.Memory, factor) });
-
-    private static ExperimentDefinition Nics(ExperimentDefinition experiment, double factor) =>
-        Hosts(experiment with { Network = experiment.Network with { Nic = Times(experiment.Network.Nic, factor) } },
-            h => h.Nic is { } nic ? h with { Nic = Times(nic, factor) } : h);
-
-    private static ExperimentDefinition Disks(ExperimentDefinition experiment, double factor)
-    {
-        ExperimentDefinition withVolumes = Containers(experiment, c => c with { Volume = Faster(c.Volume, factor) });
-        return Hosts(withVolumes with { Costs = FasterDisk(experiment.Costs, factor) }, h => h with { Disk = Faster(h.Disk, factor) });
-    }
-
-    private static HostDisk? Faster(HostDisk? disk, double factor) => disk is null ? null : disk with
-    {
-        Bandwidth = disk.Bandwidth is { } bandwidth ? Times(bandwidth, factor) : null,
-        ReadIops = disk.ReadIops * factor,
-        QueueDepth = disk.QueueDepth * factor,
-        SyncLatency = disk.SyncLatency is { } sync ? sync * (1 / factor) : null,
-    };
+    private static DiskModel Faster(DiskModel disk, double factor) => new(Times(disk.Writes, factor), Times(disk.Reads, factor),
+        disk.ReadIops * factor, disk.QueueDepth * factor, disk.ReadLatency, disk.SyncLatency * (1 / factor));
 
     private static CostTable FasterLoop(CostTable costs, double factor) =>
         Cheaper(costs, factor, LimitedResources.EventLoop) with
@@ -150,15 +128,6 @@ public static class Relaxation
         return costs with { Node = limiting.Aggregate(costs.Node, (node, cost) => node.With(cost, node.Of(cost) / factor)) };
     }
 
-    private static CostTable FasterDisk(CostTable costs, double factor) => costs with
-    {
-        DiskBandwidth = Times(costs.DiskBandwidth, factor),
-        DiskReadBandwidth = costs.DiskReadBandwidth is { } reads ? Times(reads, factor) : null,
-        DiskReadIops = costs.DiskReadIops * factor,
-        DiskQueueDepth = costs.DiskQueueDepth * factor,
-        DiskSyncLatency = costs.DiskSyncLatency * (1 / factor),
-    };
-
     private static ExperimentDefinition Links(ExperimentDefinition experiment, Func<LinkModel, LinkModel> change) => experiment with
     {
         Network = experiment.Network with
@@ -167,10 +136,4 @@ public static class Relaxation
             Links = [.. experiment.Network.Links.Select(l => l with { Link = change(l.Link) })],
         },
     };
-
-    private static ExperimentDefinition Containers(ExperimentDefinition experiment, Func<Container, Container> change) =>
-        experiment with { Deployment = experiment.Deployment with { Containers = [.. experiment.Deployment.Containers.Select(change)] } };
-
-    private static ExperimentDefinition Hosts(ExperimentDefinition experiment, Func<Host, Host> change) =>
-        experiment with { Deployment = experiment.Deployment with { Hosts = [.. experiment.Deployment.Hosts.Select(change)] } };
 }

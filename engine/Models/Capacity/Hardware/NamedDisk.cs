@@ -18,15 +18,6 @@ public sealed record NamedDisk(string Name, string Words, DiskModel Model)
         Of("nvme", "NVMe disks", 2e9, 400_000, 128, readMicroseconds: 80, syncMicroseconds: 100),
     ];
 
-    /// <summary>The overrides that make this the disk of the cost table.</summary>
-    public IEnumerable<string> InCosts() =>
-        Figures().Select(figure => $"costs.disk{char.ToUpperInvariant(figure[0])}{figure[1..]}")
-            .Append($"costs.diskReadBandwidth={KeyText.Disk(Model.Reads)}");
-
-    /// <summary>The overrides that give its speed to the disk of a host, or to a volume.</summary>
-    /// <param name="path">The key of that disk.</param>
-    public IEnumerable<string> At(string path) => Figures().Select(figure => $"{path}.{figure}");
-
     /// <summary>Whether a disk has its bandwidth and its rate of reads.</summary>
     public bool Resembles(DiskModel disk) => (disk.Writes, disk.ReadIops) == (Model.Writes, Model.ReadIops);
 
@@ -34,10 +25,4 @@ public sealed record NamedDisk(string Name, string Words, DiskModel Model)
         string name, string words, double bytesPerSecond, double reads, int depth, long readMicroseconds, long syncMicroseconds) =>
         new(name, words, new DiskModel(new Bandwidth(bytesPerSecond), new Bandwidth(bytesPerSecond), reads, depth,
             new Duration(1_000 * readMicroseconds), new Duration(1_000 * syncMicroseconds)));
-
-    private string[] Figures() =>
-    [
-        $"bandwidth={KeyText.Disk(Model.Writes)}", $"readIops={KeyText.PerSecond(Model.ReadIops)}", $"readLatency={Model.ReadLatency}",
-        $"syncLatency={Model.SyncLatency}", $"queueDepth={KeyText.Depth(Model.QueueDepth)}",
-    ];
 }

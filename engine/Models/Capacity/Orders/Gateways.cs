@@ -42,10 +42,6 @@ internal static class Gateways
     public static ExperimentDefinition WithoutOne(ExperimentDefinition design) => design.Deployment.Gateways is [_, .., var last]
         ? With(design, design.Deployment.Infrastructure.Where(service => service != last)) : design;
 
-    /// <summary>Multiplies the cores of all gateways.</summary>
-    public static Design Enlarged(Design design, double factor) => design.With(e => With(e, e.Deployment.Infrastructure
-        .Select(r => r.Name == ClientTraffic.GatewayName ? r with { Cores = Math.Ceiling(r.Cores * factor) } : r)));
-
     /// <summary>What the NIC of a gateway carries in each direction: requests and replies both enter and leave it.</summary>
     public static double BytesPerSecond(ExperimentDefinition experiment, double tps)
     {

@@ -10,61 +10,86 @@ namespace Aurigraph.Capacity.Planning;
 /// entries, so that scenario keys can state it.</summary>
 /// <param name="Experiment">The experiment.</param>
 /// <param name="Counts">The number of containers of each entry, in order; each at least 1.</param>
-internal sealed record Design(ExperimentDefinition Experiment, IReadOnlyList<int> Counts)
+public sealed record Design(ExperimentDefinition Experiment, IReadOnlyList<int> Counts)
 {
-    /// <summary>The first container of each entry.</summary>
-    public IEnumerable<Container> Entries => Enumerable.Range(0, Counts.Count).Select(Entry);
+    /// <summary>An experiment in which each container has an entry of its own.</summary>
+    public Design(ExperimentDefinition experiment)
+        : this(experiment, [.. experiment.Deployment.Containers.Select(_ => 1)])
+    {
+    }
 
-    public IReadOnlyList<Host> Hosts => Experiment.Deployment.Hosts;
+    /// <summary>The first container of each entry.</summary>
+    internal IEnumerable<Container> Entries => Enumerable.Range(0, Counts.Count).Select(Entry);
+
+    internal IReadOnlyList<Host> Hosts => Experiment.Deployment.Hosts;
 
     /// <summary>Which of its containers may share a machine of a list.</summary>
-    public Sharing Sharing { get; init; }
+    internal Sharing Sharing { get; init; }
 
     /// <summary>What it takes from a list of machines, by the ID of the host. The containers of an entry then differ.</summary>
-    public ImmutableDictionary<string, MachineOffer> Bought { get; init; } = ImmutableDictionary<string, MachineOffer>.Empty;
+    internal ImmutableDictionary<string, MachineOffer> Bought { get; init; } = ImmutableDictionary<string, MachineOffer>.Empty;
 
     /// <summary>The volumes that archives have to themselves, by the ID of the container.</summary>
-    public ImmutableDictionary<string, DiskOffer> Volumes { get; init; } = ImmutableDictionary<string, DiskOffer>.Empty;
+    internal ImmutableDictionary<string, DiskOffer> Volumes { get; init; } = ImmutableDictionary<string, DiskOffer>.Empty;
 
     /// <summary>How often to write all balances, unless the scenario says it. A short interval keeps the replay after a restart short, but
     /// many accounts take long to write.</summary>
-    public static Duration CheckpointIntervalFor(ExperimentDefinition scenario) =>
+    internal static Duration CheckpointIntervalFor(ExperimentDefinition scenario) =>
         scenario.Storage.CheckpointInterval ?? Duration.FromSeconds(scenario.Workload.Accounts.Count > 1e7 ? 30 : 5);
 
+    /// <summary>Makes a change, and returns the scenario keys that state it.</summary>
+    public IReadOnlyList<PlanChange> Apply(Change change) =>
+    [
+        .. DesignKey.Values(this).Zip(DesignKey.Values(change(this)), (before, after) => new PlanChange(after.Path, before.Text, after.Text))
+            .Where(key => key.To != key.From && key.To != DesignKey.Unused),
+    ];
+
     /// <summary>The index of the entry that a container comes from.</summary>
-    public int EntryOf(string container)
+    internal int EntryOf(string container)
     {
         int before = Experiment.Deployment.Containers.TakeWhile(c => c.Id != container).Count();
         return Counts.TakeWhile(count => (before -= count) >= 0).Count();
     }
 
     /// <summary>Puts a disk in the place of those that meet a condition. Their sizes stay.</summary>
-    public Design WithDisk(DiskSpeed disk, Func<DiskModel, bool> isReplaced) => WithHosts((host, _) =>
+    internal Design WithDisk(DiskSpeed disk, Func<DiskModel, bool> isReplaced) => WithHosts((host, _) =>
             host.Disk is { StatesSpeed: true } own && isReplaced(DiskModel.Of(Experiment.Costs, own))
                 ? host with { Disk = disk.OnHost(own.Size) } : host)
         .With(e => isReplaced(DiskModel.Of(e.Costs)) ? e with { Costs = DiskSpeed.In(e.Costs, disk.Model) } : e);
 
     /// <summary>The first container of an entry.</summary>
-    public Container Entry(int index) => Experiment.Deployment.Containers[Counts.Take(index).Sum()];
+    internal Container Entry(int index) => Experiment.Deployment.Containers[Counts.Take(index).Sum()];
 
-    public Design With(Func<ExperimentDefinition, ExperimentDefinition> change) => this with { Experiment = change(Experiment) };
+    internal Design With(Func<ExperimentDefinition, ExperimentDefinition> change) => this with { Experiment = change(Experiment) };
 
     /// <summary>Changes all containers. The change must treat those of an entry alike, and keep their nodes.</summary>
-    public Design WithContainers(Func<Container, Container> change) =>
+    internal Design WithContainers(Func<Container, Container> change) =>
         With(e => e with { Deployment = e.Deployment with { Containers = [.. e.Deployment.Containers.Select(change)] } });
 
     /// <summary>Changes the containers of one entry. The change must keep their nodes.</summary>
-    public Design WithEntry(int index, Func<Container, Container> change)
+    internal Design WithEntry(int index, Func<Container, Container> change)
     {
         (int first, int at) = (Counts.Take(index).Sum(), -1);
         return WithContainers(c => ++at >= first && at < first + Counts[index] ? change(c) : c);
     }
 
-    public Design WithHosts(Func<Host, int, Host> change) =>
+    /// <summary>Changes the entries that have one of some containers, or all entries if that is null.</summary>
+    public Design WithEntries(IEnumerable<Container>? only, Func<Container, Container> change) => only is null ? WithContainers(change)
+        : only.Select(c => EntryOf(c.Id)).Distinct().Aggregate(this, (design, entry) => design.WithEntry(entry, change));
+
+    /// <summary>Changes the hosts of some containers, or all hosts if that is null.</summary>
+    public Design WithHostsOf(IEnumerable<Container>? only, Func<Host, Host> change) =>
+        WithHosts((host, _) => only?.Any(c => c.Host == host.Id) == false ? host : change(host));
+
+    internal Design WithHosts(Func<Host, int, Host> change) =>
         With(e => e with { Deployment = e.Deployment with { Hosts = [.. e.Deployment.Hosts.Select(change)] } });
 
+    /// <summary>Gives the entries of a role other numbers of containers, and of nodes in each.</summary>
+    public Design Shaped(NodeRole role, Func<(int Count, int Nodes), (int Count, int Nodes)> shape) => Shaped(entry =>
+        (Counts[entry], Entry(entry).Nodes.Count) is var stated && Entry(entry).Role == role ? shape(stated) : stated);
+
     /// <summary>Gives each entry a number of containers and of nodes in each, and numbers them as a scenario file would.</summary>
-    public Design Shaped(Func<int, (int Count, int Nodes)> shapeOf)
+    internal Design Shaped(Func<int, (int Count, int Nodes)> shapeOf)
     {
         List<Container> containers = [];
         List<int> counts = [];
@@ -88,7 +113,7 @@ internal sealed record Design(ExperimentDefinition Experiment, IReadOnlyList<int
     }
 
     /// <summary>Gives the state stores other caches, as far as they look anything up. The size is asked once for each entry.</summary>
-    public Design WithCaches(Func<Container, ByteCount> cache)
+    internal Design WithCaches(Func<Container, ByteCount> cache)
     {
         Design design = this;
         if (!Experiment.LooksUpState())
@@ -103,7 +128,7 @@ internal sealed record Design(ExperimentDefinition Experiment, IReadOnlyList<int
 
     /// <summary>Sets where accounts are held, and how often they are written whole. Accounts that move to the disk get a small cache, and
     /// records keep theirs.</summary>
-    public Design WithState(StateMode state, Duration? checkpoints) =>
+    internal Design WithState(StateMode state, Duration? checkpoints) =>
         (state, checkpoints) == (Experiment.Storage.State, Experiment.Storage.CheckpointInterval) ? this
         : With(e => e with { Storage = e.Storage with { State = state, CheckpointInterval = checkpoints } })
             .WithContainers(c => WithCacheFor(state, c)).WithBalances();

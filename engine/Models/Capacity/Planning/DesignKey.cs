@@ -13,6 +13,14 @@ internal sealed record DesignKey(string Path, Func<Design, string> Text, Func<De
 {
     public const string Unused = "unused";
 
+    /// <summary>What a host or a volume can state of the speed of its disk.</summary>
+    private static readonly (string Name, Func<HostDisk?, string> Text)[] DiskFigures =
+    [
+        Figure("bandwidth", disk => disk.Bandwidth, Disk), Figure("syncLatency", disk => disk.SyncLatency, Plain),
+        Figure("readIops", disk => disk.ReadIops, PerSecond), Figure("readLatency", disk => disk.ReadLatency, Plain),
+        Figure("queueDepth", disk => disk.QueueDepth, Depth),
+    ];
+
     private static readonly DesignKey[] OfAll =
     [
         Of("network.nic", e => e.Network.Nic, (e, v) => e with { Network = e.Network with { Nic = v } }, Network),
@@ -55,12 +63,33 @@ internal sealed record DesignKey(string Path, Func<Design, string> Text, Func<De
         .. OfGateway(design), .. OfAll,
     ];
 
+    /// <summary>The values of all keys that a change can set. Beside those of a plan, these are regions and volumes.</summary>
+    public static IEnumerable<(string Path, string Text)> Values(Design design)
+    {
+        // A cost table that states no bandwidth for reads uses the one for writes, so a change need not state it either.
+        string? implied = design.Experiment.Costs.DiskReadBandwidth is null ? "costs.diskReadBandwidth" : null;
+        foreach (DesignKey key in AllOf(design))
+            yield return (key.Path, key.Path == implied ? Unused : key.Text(design));
+        foreach ((int index, Host host) in design.Hosts.Index())
+            yield return ($"deployment.hosts[{index}].region", host.Region ?? Unused);
+        foreach ((int index, Container entry) in design.Entries.Index())
+        {
+            yield return ($"deployment.containers[{index}].region", entry.Region ?? Unused);
+            yield return ($"deployment.containers[{index}].volume.size", entry.Volume?.Size?.ToString() ?? Unused);
+            foreach ((string name, Func<HostDisk?, string> text) in DiskFigures)
+                yield return ($"deployment.containers[{index}].volume.{name}", text(entry.Volume));
+        }
+    }
+
     /// <summary>What a key is a part of. The figures of a disk's speed are one item, which is bought or kept whole.</summary>
     public static string ItemOf(string path)
     {
         int disk = path.IndexOf(".disk", StringComparison.Ordinal);
         return disk < 0 || path.EndsWith(".size", StringComparison.Ordinal) ? path : $"{path[..disk]}.disk";
     }
+
+    private static (string, Func<HostDisk?, string>) Figure<T>(string name, Func<HostDisk, T?> figure, Func<T, string> text)
+        where T : struct => (name, disk => disk is not null && figure(disk) is { } own ? text(own) : Unused);
 
     private static DesignKey OfDisk(string figure, Func<DiskModel, string> text) =>
         Of($"costs.disk{figure}", e => e.Costs, (e, v) => e with { Costs = v }, costs => text(DiskModel.Of(costs)));
@@ -78,16 +107,9 @@ internal sealed record DesignKey(string Path, Func<Design, string> Text, Func<De
         yield return Key("cores", h => Plain(h.Cores), (from, to) => to with { Cores = from.Cores });
         yield return Key("memory", h => Plain(h.Memory), (from, to) => to with { Memory = from.Memory });
         yield return Key("nic", h => h.Nic is { } nic ? Network(nic) : Unused, (from, to) => to with { Nic = from.Nic });
-        yield return OfSpeed("bandwidth", disk => disk.Bandwidth, Disk);
-        yield return OfSpeed("syncLatency", disk => disk.SyncLatency, Plain);
-        yield return OfSpeed("readIops", disk => disk.ReadIops, PerSecond);
-        yield return OfSpeed("readLatency", disk => disk.ReadLatency, Plain);
-        yield return OfSpeed("queueDepth", disk => disk.QueueDepth, Depth);
+        foreach ((string name, Func<HostDisk?, string> text) in DiskFigures)
+            yield return Key($"disk.{name}", h => text(h.Disk), (from, to) => (to with { Disk = from.Disk }).WithDiskSize(to.Disk?.Size));
         yield return Key("disk.size", h => h.Disk?.Size?.ToString() ?? Unused, (from, to) => to.WithDiskSize(from.Disk?.Size));
-
-        DesignKey OfSpeed<T>(string name, Func<HostDisk, T?> figure, Func<T, string> text)
-            where T : struct => Key($"disk.{name}", h => h.Disk is { } disk && figure(disk) is { } own ? text(own) : Unused,
-            (from, to) => (to with { Disk = from.Disk }).WithDiskSize(to.Disk?.Size));
     }
 
     private static IEnumerable<DesignKey> OfEntry(int index)

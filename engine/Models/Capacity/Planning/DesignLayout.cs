@@ -4,4 +4,4 @@ namespace Aurigraph.Capacity.Planning;
 /// yet, and does not depend on the rate.</summary>
 /// <param name="From">Makes it from the scenario, or from another one with the same deployment.</param>
 /// <param name="Profile">For a regular layout, the indexes of its place for accounts and of its timers; otherwise null.</param>
-internal sealed record DesignLayout(Func<Design, Design> From, (int State, int Pace)? Profile = null);
+internal sealed record DesignLayout(Change From, (int State, int Pace)? Profile = null);

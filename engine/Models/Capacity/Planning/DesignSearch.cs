@@ -14,24 +14,28 @@ public sealed class DesignSearch
     private readonly PlanSheets _sheets;
     private readonly DesignSpace _space;
     private readonly Sizing _sizing;
+    private readonly DesignLayout[] _layouts;
+    private readonly PlanAim _aim;
     private readonly double _headroom;
     private readonly PriorityQueue<Entry, (double First, double Second, int Place)> _list = new();
     private readonly List<Entry> _missed = [];
     private readonly HashSet<string> _handedOut = new(StringComparer.Ordinal);
     private (Entry Entry, Plan Plan)? _last;
     private int _rejections;
+    private int _failures;
 
-    /// <summary>The factor on the target for which hardware is bought at least. Failures raise it.</summary>
-    private double _growth;
-
-    internal DesignSearch(DesignSpace space, IEnumerable<DesignLayout> layouts, PlanAim aim, double headroom, double growth = 1)
+    internal DesignSearch(DesignSpace space, IEnumerable<DesignLayout> layouts, PlanAim aim, double headroom, double growth)
     {
-        (_space, _headroom, _growth) = (space, headroom, growth);
+        (_space, _layouts, _aim, _headroom, Growth) = (space, [.. layouts], aim, headroom, growth);
         (_sizing, _sheets) = (new Sizing(space, aim, headroom), new PlanSheets(space, aim, headroom));
-        Entry[] entries = [.. layouts.Select((layout, place) => new Entry(layout, place, space.Target.Tps))];
-        double[] bounds = [.. entries.AsParallel().AsOrdered().Select(entry => _sizing.BoundOf(space.Held(entry.Layout.From)))];
+        Entry[] entries = [.. _layouts.Select((layout, place) => new Entry(layout, place, space.Target.Tps))];
+        var grown = new Sizing(space, aim, (growth * (1 + headroom)) - 1);
+        double[] bounds = [.. entries.AsParallel().AsOrdered().Select(entry => grown.BoundOf(space.Held(entry.Layout.From)))];
         _list.EnqueueRange(entries.Select(entry => (entry, (bounds[entry.Place], double.NegativeInfinity, entry.Place))));
     }
+
+    /// <summary>The factor on the target for which hardware is bought at least. Failures raise it.</summary>
+    public double Growth { get; private set; }
 
     /// <summary>The best design that has not been handed out yet; null if there is none. After the deadline of the rules, it is the best
     /// of the layouts that were sized in time.</summary>
@@ -59,9 +63,13 @@ public sealed class DesignSearch
     public void Reject() => PutBack(++_rejections > SearchConstants.FreeRejections ? SearchConstants.GrowthAfterRejection : 1);
 
     /// <summary>Rejects the last design because a simulation failed. Formulas then overestimate this scenario, so all layouts are sized
-    /// for a higher load.</summary>
+    /// for a higher load. From the third failure on, the steps grow.</summary>
     /// <exception cref="InvalidOperationException">No design was handed out.</exception>
-    public void Refute() => PutBack(SearchConstants.GrowthAfterFailure);
+    public void Refute() => PutBack(Math.Min(SearchConstants.GrowthStepMax,
+        Math.Pow(SearchConstants.GrowthAfterFailure, 1 << Math.Clamp(_failures++ - 1, 0, SearchConstants.SimulationsMax))));
+
+    /// <summary>Starts this search anew, with another <see cref="Growth"/>.</summary>
+    public DesignSearch Again(double growth) => new(_space, _layouts, _aim, _headroom, growth);
 
     /// <summary>Says what rules out the designs that came closest. Call it once <see cref="Next"/> has returned null.</summary>
     public Plan Refusal()
@@ -75,7 +83,7 @@ public sealed class DesignSearch
                 .ThenBy(entry => entry.Sized!.Excess).ThenBy(entry => entry.Place).Take(SearchConstants.ClosestLayouts),
         ];
         PlanObstacle obstacle = closest is [var first, ..]
-            ? Obstacles.Of(first.Sized!, _space, new Shortage(_space, first.Load, _headroom)) : Obstacles.WithoutLayout(_space);
+            ? Obstacles.Of(first.Sized!, _space, new Shortage(_space, first.Load, _headroom, _space.GrowthForBursts(_headroom))) : Obstacles.WithoutLayout(_space);
         return _sheets.Of(_space.Now) with
         {
             Outcome = PlanOutcome.Forbidden,
@@ -93,7 +101,7 @@ public sealed class DesignSearch
         double load = SearchConstants.NextSize * Math.Max(entry.Load, plan.Highest / (1 + _headroom));
         if (double.IsFinite(load))
             _list.Enqueue(entry with { Load = load, Sized = null }, (entry.Rank.First, double.NegativeInfinity, entry.Place));
-        _growth *= growth;
+        Growth *= growth;
     }
 
     /// <summary>Sizes layouts until the first of the list is a sized one, and takes that out.</summary>
@@ -111,10 +119,10 @@ public sealed class DesignSearch
         return _list.TryDequeue(out Entry? best, out _) ? best : null;
     }
 
-    private bool IsSized(Entry entry) => entry.Sized is not null && entry.SizedAt >= _growth;
+    private bool IsSized(Entry entry) => entry.Sized is not null && entry.SizedAt >= Growth;
 
     /// <summary>A layout that was rejected is already sized for a part of the growth.</summary>
-    private double GrowthOf(Entry entry) => Math.Max(1, _growth * _space.Target.Tps / entry.Load);
+    private double GrowthOf(Entry entry) => Math.Max(1, Growth * _space.Target.Tps / entry.Load);
 
     private void SizeFirstOnes()
     {
@@ -134,7 +142,7 @@ public sealed class DesignSearch
     private Entry Size(Entry entry)
     {
         SizedDesign sized = _sizing.Of(_space.Held(entry.Layout.From), entry.Load, GrowthOf(entry));
-        return sized.Reaches ? entry with { SizedAt = _growth, Sized = sized, Rank = _sizing.RankOf(sized.Design) }
+        return sized.Reaches ? entry with { SizedAt = Growth, Sized = sized, Rank = _sizing.RankOf(sized.Design) }
             : entry with { SizedAt = double.PositiveInfinity, Sized = entry.Sized ?? sized, Rank = (double.MaxValue, entry.Rank.First) };
     }
 

@@ -1,3 +1,4 @@
+using Aurigraph.Capacity.Ceilings;
 using Aurigraph.Capacity.Orders;
 using Aurigraph.Experiment;
 using Aurigraph.Units;
@@ -40,11 +41,21 @@ internal sealed class DesignSpace
 
     private ExperimentDefinition Scenario => Now.Experiment;
 
+    /// <summary>The factor on the target with which an order passes its simulations in spite of bursts; at least 1. A burst may use up
+    /// the headroom, except for what the slower cores of those simulations take.</summary>
+    public double GrowthForBursts(double headroom) => !Rules.IsForOrder || Scenario.Workload.Burst is null ? 1 : Math.Max(1,
+        BurstPeak.Factor(Scenario, Target) * SearchConstants.SlowerCores * (1 + SearchConstants.Headroom) / (1 + headroom));
+
+    /// <summary>A design as its finality is judged. No machine makes a call shorter, so an order must meet its limits with the calls of
+    /// its harder simulation.</summary>
+    public ExperimentDefinition WithSlowCalls(ExperimentDefinition design) => !Rules.IsForOrder || design.Workload.Mix is not { } mix
+        ? design : design with { Workload = design.Workload with { Mix = mix.OnCoresOfSpeed(1 / SearchConstants.SlowerCores) } };
+
     /// <summary>Whether a host of a design, by index, is a server that the user has.</summary>
     public bool OwnsHost(int index) => index < Now.Hosts.Count && Rules.OwnsHost(index);
 
     /// <summary>Changes the scenario as far as its fixed keys allow. Clients of a design that must survive a loss fail over.</summary>
-    public Design Held(Func<Design, Design> change) => Hold(Rules.Survive is null || Scenario.Workload.ToLeader ? change(Now)
+    public Design Held(Change change) => Hold(Rules.Survive is null || Scenario.Workload.ToLeader ? change(Now)
         : change(Now).With(e => e with { Workload = e.Workload with { FailsOver = true } }));
 
     /// <summary>Gives the fixed keys the values of the scenario.</summary>

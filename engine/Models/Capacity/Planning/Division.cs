@@ -30,7 +30,7 @@ internal sealed class Division(DesignSpace space)
     private Deployment Stated => space.Now.Experiment.Deployment;
 
     /// <summary>For each role, the numbers of containers to try. The first option changes nothing.</summary>
-    public IEnumerable<Func<Design, Design>[]> Axes() =>
+    public IEnumerable<Change[]> Axes() =>
         from role in Enum.GetValues<NodeRole>()
         let counts = role == space.Now.Experiment.Workload.SubmitTo ? Fewer.Concat(More) : Fewer
         select counts.Select(count => WithContainers(role, count)).Prepend(design => design).ToArray();
@@ -66,11 +66,8 @@ internal sealed class Division(DesignSpace space)
 
     private static (string?, string?, string?, string?) PoolOf(Container c) => (c.Host, c.Organisation, c.Region, c.Zone);
 
-    private static Func<Design, Design> WithContainers(NodeRole role, Func<int, int> count) => design => design.Shaped(entry =>
-    {
-        (Container model, int stated) = (design.Entry(entry), design.Counts[entry]);
-        return (model.Role == role ? Math.Max(1, count(stated)) : stated, model.Nodes.Count);
-    });
+    private static Change WithContainers(NodeRole role, Func<int, int> count) =>
+        design => design.Shaped(role, stated => (Math.Max(1, count(stated.Count)), stated.Nodes));
 
     /// <summary>The containers of the scenario with which one may trade.</summary>
     private Container[] Sharing(Container container) => [.. Stated.Containers.Where(other => PoolOf(other) == PoolOf(container))];

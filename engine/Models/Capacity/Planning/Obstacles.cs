@@ -1,6 +1,7 @@
 using Aurigraph.Capacity.Ceilings;
 using Aurigraph.Capacity.Hardware;
 using Aurigraph.Experiment;
+using Aurigraph.Units;
 
 namespace Aurigraph.Capacity.Planning;
 
@@ -17,6 +18,8 @@ internal static class Obstacles
             return WithCondition(lowest, design, shortage.Tps, space.Rules);
         if (space.Conditions(design).Select(e => TooSlow(e, space.Target, shortage.Stretch)).FirstOrDefault(o => o is not null) is { } slow)
             return slow;
+        if (closest.Lacks.ContainsKey(Shortage.Finality) && TooSlow(space.WithSlowCalls(design), space.Target, shortage.Stretch) is { } tight)
+            return tight with { Formula = $"{tight.Formula}, if calls take {NumberFormat.Percent(SearchConstants.SlowerCores - 1)} longer" };
         string resource = closest.Lacks.MaxBy(lack => lack.Value).Key;
         return resource switch
         {

@@ -78,8 +78,6 @@ internal sealed class PartChoice(DesignSpace space, Shortage shortage)
     private static bool Improves(DiskModel disk, DiskModel old) => !old.Writes.IsUnlimited
         && (disk.Writes.BytesPerSecond > old.Writes.BytesPerSecond || disk.ReadIops > old.ReadIops || disk.SyncLatency < old.SyncLatency);
 
-    private static Bandwidth Faster(Bandwidth one, Bandwidth other) => one.BytesPerSecond >= other.BytesPerSecond ? one : other;
-
     private Design WithCores(Design design) => space.Hold(_sizes.WithCores(space.Hold(_sizes.WithThreads(design))));
 
     /// <summary>Gives a design more of all that it lacks, except disks, for as long as that helps.</summary>
@@ -105,7 +103,7 @@ internal sealed class PartChoice(DesignSpace space, Shortage shortage)
         if (sized.Lacks.Where(lack => Shortage.IsOfNic(lack.Key)).Select(lack => lack.Value).ToList() is [_, ..] ofNics)
             design = WithFasterNics(design, ofNics.Max());
         if (sized.Lacks.TryGetValue(Resources.Gateway, out double use))
-            design = Gateways.Enlarged(design, use);
+            design = Upgrade.Gateways(use)(design);
         return sized.Lacks.Keys.Any(lack => lack == Resources.Gateway || Shortage.IsOfCores(lack)) ? WithCores(design) : design;
     }
 
@@ -115,7 +113,6 @@ internal sealed class PartChoice(DesignSpace space, Shortage shortage)
         ExperimentDefinition e = design.Experiment;
         double wanted = factor * e.Deployment.Containers.Min(c => (e.Deployment.HostOf(c)?.Nic ?? e.Network.Nic).BytesPerSecond);
         Bandwidth next = space.Parts.Nics.FirstOrDefault(nic => nic.Bandwidth.BytesPerSecond >= wanted, space.Parts.Nics[^1]).Bandwidth;
-        return design.WithHosts((host, _) => host.Nic is { } own ? host with { Nic = Faster(own, next) } : host)
-            .With(changed => changed with { Network = e.Network with { Nic = Faster(e.Network.Nic, next) } });
+        return Upgrade.Nics(nic => nic.BytesPerSecond >= next.BytesPerSecond ? nic : next)(design);
     }
 }

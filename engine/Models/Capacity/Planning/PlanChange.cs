@@ -16,6 +16,16 @@ public sealed record PlanChange(string Path, string From, string To)
             .Where(change => change.From != change.To),
     ];
 
+    /// <summary>The changes of a design as arguments of <c>--set</c>, with <c>[*]</c> where all hosts or all entries change alike.</summary>
+    public static IEnumerable<string> Briefly(IEnumerable<PlanChange> changes, Design design) =>
+        from change in changes
+        group change by (Key: PlanRules.WithoutIndexes(change.Path), change.To) into alike
+        let items = PlanRules.Covers("deployment.hosts", alike.Key.Key) ? design.Hosts.Count
+            : PlanRules.Covers("deployment.containers", alike.Key.Key) ? design.Counts.Count : 0
+        from setting in items > 1 && alike.Count() == items
+            ? [$"{alike.Key.Key.Replace("[]", "[*]", StringComparison.Ordinal)}={alike.Key.To}"] : alike.Select(one => one.Setting)
+        select setting;
+
     /// <inheritdoc/>
     public override string ToString() => $"{Path}: {From} -> {To}";
 }

@@ -67,7 +67,7 @@ public sealed class Planner
             layouts = _onGivenHardware.Value.Concat(new RegularLayouts(_space).All(usesReleases: false));
         else if (HasGivenHardware)
             layouts = layouts.Concat(_onGivenHardware.Value.Where(layout => IsRegular(_space.Held(layout.From))));
-        return new DesignSearch(_space, layouts, aim, headroom);
+        return new DesignSearch(_space, layouts, aim, headroom, _space.GrowthForBursts(headroom));
     }
 
     /// <summary>The best design for an aim, or the limit that is left when everything is bought. The parameters are those of
@@ -112,7 +112,8 @@ public sealed class Planner
     public bool CanReach(Plan refusal)
     {
         var sizing = new Sizing(_space, refusal.Aims[0], refusal.Headroom);
-        return refusal.Layouts.AsParallel().Any(layout => sizing.Of(_space.Held(layout.From), Target.Tps).Reaches);
+        double growth = _space.GrowthForBursts(refusal.Headroom);
+        return refusal.Layouts.AsParallel().Any(layout => sizing.Of(_space.Held(layout.From), Target.Tps, growth).Reaches);
     }
 
     /// <summary>Whether an experiment tolerates enough, and meets a target under all losses that it must survive.</summary>

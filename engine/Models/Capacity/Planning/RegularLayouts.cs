@@ -1,7 +1,6 @@
 using Aurigraph.Capacity.Orders;
 using Aurigraph.Experiment;
 using Aurigraph.Units;
-using Change = System.Func<Aurigraph.Capacity.Planning.Design, Aurigraph.Capacity.Planning.Design>;
 
 namespace Aurigraph.Capacity.Planning;
 
@@ -89,8 +88,7 @@ internal sealed class RegularLayouts(DesignSpace space)
             ? []
             :
             [
-                design => design.Shaped(entry => design.Entry(entry) is { Role: NodeRole.Validator } stated
-                    ? (design.Counts[entry] * stated.Nodes.Count, 1) : (design.Counts[entry], design.Entry(entry).Nodes.Count)),
+                design => design.Shaped(NodeRole.Validator, stated => (stated.Count * stated.Nodes, 1)),
                 design => design,
             ];
 

@@ -29,9 +29,15 @@ public static class SearchConstants
     /// <summary>The most of those steps. They reach below half of the first rate.</summary>
     public const int StepsDownMax = 4;
 
-    /// <summary>After a failed simulation, all layouts are sized for this multiple of the load. The eighth attempt then has 70 % more
-    /// than the first, so that the attempts are not spent on designs that differ only in a setting.</summary>
+    /// <summary>After a failed simulation, all layouts are sized for this multiple of the load, so that the attempts are not spent on
+    /// designs that differ only in a setting. Formulas that fail three times miss something large, so the factor is then squared.</summary>
     internal const double GrowthAfterFailure = 1.08;
+
+    /// <summary>The limit of that factor. Two more attempts narrow such a step to about 15 %.</summary>
+    internal const double GrowthStepMax = 1.8;
+
+    /// <summary>The size of a design is narrowed until one that is this factor smaller has failed.</summary>
+    public const double SizeResolution = 1.15;
 
     /// <summary>So many designs may miss the target in their samples before the others are affected. Machines of a list come in large
     /// steps, so one of the first few passes, and the result is then the cheapest of all that do.</summary>

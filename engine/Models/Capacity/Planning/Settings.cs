@@ -1,13 +1,12 @@
 using Aurigraph.Experiment;
 using Aurigraph.Units;
-using Change = System.Func<Aurigraph.Capacity.Planning.Design, Aurigraph.Capacity.Planning.Design>;
 
 namespace Aurigraph.Capacity.Planning;
 
 /// <summary>The settings that searches may change, with the values that they try. <see cref="SettingsOptions"/> combines them freely on
 /// given hardware, and <see cref="SettingsProfiles"/> picks a few combinations for an order. Both raise the
 /// <see cref="FlowLimits"/>.</summary>
-internal static class Settings
+public static class Settings
 {
     /// <summary>The longest wait for more entries in an append, in milliseconds. It keeps a disk with syncs of 2 ms a fifth busy.</summary>
     public const int AppendDelayMsMax = 10;
@@ -35,12 +34,12 @@ internal static class Settings
     public static Change Caches(Func<ExperimentDefinition, Container, ByteCount> size) =>
         design => design.WithCaches(container => size(design.Experiment, container));
 
-    public static Change Dissemination(DisseminationMode mode) =>
+    internal static Change Dissemination(DisseminationMode mode) =>
         Of(e => e with { Consensus = e.Consensus with { Dissemination = mode } });
 
-    public static Change BatchDelay(Duration delay) => Of(e => e with { Batching = e.Batching with { MaxDelay = delay } });
+    internal static Change BatchDelay(Duration delay) => Of(e => e with { Batching = e.Batching with { MaxDelay = delay } });
 
-    public static Change AppendDelay(Duration delay) => Of(e => e with { Consensus = e.Consensus with { AppendDelay = delay } });
+    internal static Change AppendDelay(Duration delay) => Of(e => e with { Consensus = e.Consensus with { AppendDelay = delay } });
 
     /// <summary>A change that leaves the containers as they are.</summary>
     public static Change Of(Func<ExperimentDefinition, ExperimentDefinition> change) => design => design.With(change);

@@ -2,7 +2,6 @@ using Aurigraph.Capacity.Draws;
 using Aurigraph.Experiment;
 using Aurigraph.Units;
 using static Aurigraph.Capacity.Planning.Settings;
-using Change = System.Func<Aurigraph.Capacity.Planning.Design, Aurigraph.Capacity.Planning.Design>;
 
 namespace Aurigraph.Capacity.Planning;
 
@@ -66,8 +65,7 @@ internal static class SettingsOptions
     private static IEnumerable<Change> Nodes(ExperimentDefinition scenario, NodeRole role)
     {
         int[] counts = role == NodeRole.Validator ? [1, 2, 3] : role == scenario.Workload.SubmitTo ? [1, 2, 3] : [1];
-        return counts.Select<int, Change>(nodes => design =>
-            design.Shaped(i => (design.Counts[i], design.Entry(i).Role == role ? nodes : design.Entry(i).Nodes.Count)));
+        return counts.Select<int, Change>(nodes => design => design.Shaped(role, stated => (stated.Count, nodes)));
     }
 
     private static Change Buffers(Func<ByteCount, ByteCount> size) =>

@@ -2,7 +2,6 @@ using Aurigraph.Capacity.Ceilings;
 using Aurigraph.Experiment;
 using Aurigraph.Units;
 using static Aurigraph.Capacity.Planning.Settings;
-using Change = System.Func<Aurigraph.Capacity.Planning.Design, Aurigraph.Capacity.Planning.Design>;
 
 namespace Aurigraph.Capacity.Planning;
 

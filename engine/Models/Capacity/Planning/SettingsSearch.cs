@@ -85,32 +85,39 @@ public sealed class SettingsSearch(
         }.ComparedWith(scenario);
     }
 
-    private static List<SettingsCandidate> Challengers(
-        SettingsSpace space, IReadOnlyList<SettingsCandidate> peaks, SettingsCandidate best) =>
-        [.. space.WithSingleNodes(best), .. peaks, .. space.Neighbours(best).OrderByDescending(other => other.Score)];
-
     /// <summary>Tries candidates in turn. Returns the one with the highest knee; null if none sustains the load to beat.</summary>
     /// <remarks>A second contest begins with the challengers of the lucky winner of the first, and leaves that one out.</remarks>
-    private async Task<Winner?> ContestAsync(SettingsSpace space, IReadOnlyList<SettingsCandidate> peaks,
-        SettingsCandidate? lucky, double toBeat, CancellationToken cancellation)
+    private Task<Contender?> ContestAsync(SettingsSpace space, IReadOnlyList<SettingsCandidate> peaks,
+        SettingsCandidate? lucky, double lowest, CancellationToken cancellation)
     {
-        List<SettingsCandidate> waiting = lucky is null ? [.. peaks] : Challengers(space, peaks, lucky);
-        HashSet<string> tried = new(lucky is null ? [] : [lucky.Id], StringComparer.Ordinal);
-        int triedMax = tried.Count + CandidatesMax;
-        Winner? best = null;
-        while (tried.Count < triedMax && waiting.Find(c => !tried.Contains(c.Id) && CeilingShare * c.CeilingTps > toBeat) is { } next)
+        var choice = new Choice<Contender>(CandidatesMax);
+        double ToBeat() => Lead * choice.Best?.Knee ?? lowest;
+        return choice.MakeAsync(Ranking(), TryAsync);
+
+        IEnumerable<Contender> Ranking()
         {
-            tried.Add(next.Id);
-            if (read(next.Changes) is not { } experiment)
-                continue;
-            // A challenger usually loses, and one probe at the load to beat shows that.
-            double guess = best is null && lucky is null ? next.TimelyTps / TracePeak.Factor(experiment.Workload) : toBeat / 2;
-            if (await KneeAsync(experiment, guess, toBeat, next.CeilingTps, cancellation).ConfigureAwait(false) is not { } higher)
-                continue;
-            (best, toBeat) = (new Winner(next, experiment, higher), Lead * higher);
-            waiting = Challengers(space, peaks, next);
+            HashSet<string> taken = new(lucky is null ? [] : [lucky.Id], StringComparer.Ordinal);
+            IEnumerable<SettingsCandidate> waiting = lucky is null ? peaks : Challengers(lucky);
+            while (waiting.FirstOrDefault(c => CeilingShare * c.CeilingTps > ToBeat() && taken.Add(c.Id)) is { } next)
+            {
+                if (read(next.Changes) is { } experiment)
+                    yield return new Contender(next, experiment, Knee: 0);
+                if (choice.Best?.Candidate == next)
+                    waiting = Challengers(next);
+            }
         }
-        return best;
+
+        SettingsCandidate[] Challengers(SettingsCandidate best) =>
+            [.. space.WithSingleNodes(best), .. peaks, .. space.Neighbours(best).OrderByDescending(other => other.Score)];
+
+        async Task<(Contender, bool)> TryAsync(Contender next)
+        {
+            // A challenger usually loses, and one probe at the load to beat shows that.
+            double guess = choice.Best is null && lucky is null
+                ? next.Candidate.TimelyTps / TracePeak.Factor(next.Experiment.Workload) : ToBeat() / 2;
+            double? knee = await KneeAsync(next.Experiment, guess, ToBeat(), next.Candidate.CeilingTps, cancellation).ConfigureAwait(false);
+            return (next with { Knee = knee ?? 0 }, knee is not null);
+        }
     }
 
     private SettingsSpace SpaceOf(ExperimentDefinition scenario, IReadOnlyList<int> groups, CancellationToken cancellation) =>
@@ -130,7 +137,7 @@ public sealed class SettingsSearch(
     }
 
     /// <summary>The winner is the best of many runs with one seed, so it may owe something to luck.</summary>
-    private async Task<Confirmed> ConfirmAsync(Winner winner, double knee, CancellationToken cancellation)
+    private async Task<Confirmed> ConfirmAsync(Contender winner, double knee, CancellationToken cancellation)
     {
         ExperimentDefinition design = winner.Experiment with { Seed = unchecked(winner.Experiment.Seed + 1) };
         var settings = new CapacitySettings(serviceLevel, SeedCount: 1) { Horizon = Horizon };
@@ -150,6 +157,6 @@ public sealed class SettingsSearch(
         public double Tps => Knee.Bracket.Sustained ?? 0;
     }
 
-    /// <summary>A candidate with its scenario, and the knee that it has with the scenario's seed.</summary>
-    private sealed record Winner(SettingsCandidate Candidate, ExperimentDefinition Experiment, double Knee);
+    /// <summary>A candidate with its scenario, and the knee that it has with the scenario's seed; 0 until it has won.</summary>
+    private sealed record Contender(SettingsCandidate Candidate, ExperimentDefinition Experiment, double Knee);
 }

@@ -22,7 +22,7 @@ internal sealed class SettingsSpace
 
     private readonly DesignSpace _space;
     private readonly Division? _division;
-    private readonly Func<Design, Design>[][] _axes;
+    private readonly Change[][] _axes;
     private readonly Dictionary<string, SettingsCandidate?> _judged = new(StringComparer.Ordinal);
 
     /// <summary>Creates the space around a scenario, with or without a new <see cref="Division"/> of its cores and memory.</summary>
@@ -80,7 +80,7 @@ internal sealed class SettingsSpace
     {
         Design set = _axes.Index().Aggregate(design, (changed, axis) => axis.Item[choice[axis.Index]](changed));
         // Caches are sized for the memory of their containers, which a division changes.
-        Func<Design, Design> withState = _axes[SettingsOptions.StateAxis][choice[SettingsOptions.StateAxis]];
+        Change withState = _axes[SettingsOptions.StateAxis][choice[SettingsOptions.StateAxis]];
         return _division is null ? set : withState(_division.Of(_space.Hold(set)));
     }
 

@@ -65,7 +65,7 @@ internal sealed class Shortage(DesignSpace space, double load, double headroom, 
         ExperimentDefinition[] conditions = [.. space.Conditions(whole)];
         IEnumerable<(string, double)> uses =
             conditions.SelectMany(e => CeilingLadder.Overloads(e, Tps)).Select(o => (o.Rung.Resource, o.Use));
-        IEnumerable<(string, double)> late = conditions.Select(e => (Finality, Lateness(e)));
+        IEnumerable<(string, double)> late = conditions.Select(e => (Finality, Lateness(space.WithSlowCalls(e))));
         IEnumerable<(string, double)>[] steps = [uses, Strains(whole), late];
         foreach ((string resource, double use) in steps.TakeWhile(_ => lacks.Count == 0).SelectMany(step => step))
         {

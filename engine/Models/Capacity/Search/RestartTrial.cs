@@ -53,15 +53,15 @@ internal sealed class RestartTrial(
     /// up or down from there.</remarks>
     public async Task<double> LoadAsync(double tps, CancellationToken cancellation)
     {
-        double[] rates = [.. Shares.Select(share => share < 1 ? SteadyLoad.RoundedDown(share * tps) : tps)];
-        (int failed, int recovered) = (-1, rates.Length);
-        int next = Math.Min(rates.Length - 1, rates.Count(rate => QuickRecovery(rate, Outage) is null));
-        while (recovered - failed > 1)
-        {
-            bool recovers = await FailureAsync(rates[next], cancellation).ConfigureAwait(false) is null;
-            (failed, recovered, next) = recovers ? (failed, next, next - 1) : (next, recovered, next + 1);
-        }
-        return rates.ElementAtOrDefault(recovered);
+        Load[] loads = [.. Shares.Select(share => new Load(share < 1 ? SteadyLoad.RoundedDown(share * tps) : tps))];
+        int first = Math.Min(loads.Length - 1, loads.Count(load => QuickRecovery(load.Tps, Outage) is null));
+        var choice = new Choice<Load>(loads.Length);
+        IEnumerable<Load> ranking = loads[first..].TakeWhile(_ => choice.Best is null)
+            .Concat(loads[..first].Reverse().TakeWhile(_ => choice.Failed.Count == 0));
+        Load? best = await choice
+            .MakeAsync(ranking, async load => (load, await FailureAsync(load.Tps, cancellation).ConfigureAwait(false) is null))
+            .ConfigureAwait(false);
+        return best?.Tps ?? 0;
     }
 
     /// <summary>Why a load in transactions per second is still not sustained 20 s after the restart; null if it is.</summary>
@@ -98,4 +98,6 @@ internal sealed class RestartTrial(
         return (await trial.ThroughAsync(design, tps, new Crash(quiet, restart, Duration.FromSeconds(seconds)), cancellation)
             .ConfigureAwait(false)).Failure;
     }
+
+    private sealed record Load(double Tps);
 }

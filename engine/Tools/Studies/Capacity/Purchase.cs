@@ -1,12 +1,9 @@
 using Aurigraph.Capacity.Hardware;
 using Aurigraph.Capacity.Planning;
 using Aurigraph.Capacity.Study;
-using Aurigraph.Experiment;
 using Aurigraph.Runs;
-using Aurigraph.Studies.Capacity.Questions;
 using Aurigraph.Studies.Planning;
 using Aurigraph.Units;
-using static System.FormattableString;
 
 namespace Aurigraph.Studies.Capacity;
 
@@ -16,46 +13,23 @@ namespace Aurigraph.Studies.Capacity;
 /// <param name="Scenario">The design with it.</param>
 internal sealed record Purchase(StepKind Kind, IReadOnlyList<PlanChange> Changes, LoadedScenario Scenario)
 {
-    private static readonly double[] NicGbps = [1, 10, 25, 100];
-
     /// <summary>The purchases that give a valid scenario and change no fixed key.</summary>
     public static IEnumerable<Purchase> AllFor(LoadedScenario design, IReadOnlyList<string> fixedKeys)
     {
-        (StepKind Kind, IEnumerable<string> Settings)[] offers =
+        (StepKind Kind, Change Change)[] offers =
         [
-            (StepKind.Disks, QuestionWords.Disks(design, NamedDisk.All[^1])),
-            (StepKind.Network, FasterNics(design.Experiment)),
-            (StepKind.Cores, Doubled(design, "cores", host => host.Cores, container => container.Cores, cores => Invariant($"{cores}"))),
-            (StepKind.Memory, Doubled(design, "memory", host => host.Memory.Bytes, container => container.Memory.Bytes,
-                bytes => $"{new ByteCount((long)bytes)}")),
+            (StepKind.Disks, Upgrade.Disks(_ => NamedDisk.All[^1].Model)), (StepKind.Network, Upgrade.Nics(NextUsual)),
+            (StepKind.Cores, now => Upgrade.HostCores(2)(Upgrade.Cores(2)(now))), (StepKind.Memory, Upgrade.Memory(2)),
         ];
-        foreach ((StepKind kind, IEnumerable<string> settings) in offers)
+        foreach ((StepKind kind, Change change) in offers)
         {
-            PlanChange[] changes = [.. settings.Select(text => text.Split('=', 2)).Select(set => new PlanChange(set[0], "", set[1]))];
-            bool isFree = !changes.Any(change => fixedKeys.Any(key => PlanRules.Covers(key, change.Path)));
-            if (changes.Length > 0 && isFree && DesignFile.Changed(design, changes) is { } bought)
+            IReadOnlyList<PlanChange> changes = DesignFile.Of(design).Apply(change);
+            bool isFree = !changes.Any(changed => fixedKeys.Any(key => PlanRules.Covers(key, changed.Path)));
+            if (changes.Count > 0 && isFree && DesignFile.Changed(design, changes) is { } bought)
                 yield return new Purchase(kind, changes, bought);
         }
     }
 
-    /// <summary>Gives each NIC the next usual speed.</summary>
-    private static IEnumerable<string> FasterNics(ExperimentDefinition design) =>
-        from nic in design.Deployment.Hosts.Index().Select(host => (Key: Invariant($"deployment.hosts[{host.Index}].nic"), host.Item.Nic))
-            .Prepend((Key: "network.nic", Nic: design.Network.Nic))
-        from gbps in NicGbps.Where(gbps => gbps * 1e9 > nic.Nic?.BitsPerSecond).Take(1)
-        select Invariant($"{nic.Key}={gbps}Gbps");
-
-    private static IEnumerable<string> Doubled(
-        LoadedScenario design, string key, Func<Host, double> ofHost, Func<Container, double> ofContainer, Func<double, string> text)
-    {
-        Deployment deployment = design.Experiment.Deployment;
-        foreach ((int index, Host host) in deployment.Hosts.Index())
-            yield return Invariant($"deployment.hosts[{index}].{key}={text(2 * ofHost(host))}");
-        int first = 0;
-        foreach ((int entry, int count) in design.Reading.ContainerGroups.Index())
-        {
-            yield return Invariant($"deployment.containers[{entry}].{key}={text(2 * ofContainer(deployment.Containers[first]))}");
-            first += count;
-        }
-    }
+    private static Bandwidth NextUsual(Bandwidth nic) =>
+        PriceTable.Reference.Nics.Select(usual => usual.Bandwidth).FirstOrDefault(usual => usual.BytesPerSecond > nic.BytesPerSecond, nic);
 }

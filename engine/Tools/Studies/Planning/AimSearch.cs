@@ -83,7 +83,7 @@ internal sealed class AimSearch(LoadedScenario scenario, PlanTarget target, Plan
         if (asItIs is not null && Stands(asItIs))
             return asItIs;
         DesignSearch search = Planner.Search(aim, Headroom);
-        return await confirmation.RunAsync(search, search.Next).ConfigureAwait(false) ?? asItIs ?? search.Refusal();
+        return await confirmation.RunAsync(search, from => from.Next()).ConfigureAwait(false) ?? asItIs ?? search.Refusal();
     }
 
     private PlanAnswer Answer(Plan first, Confirmation? confirmation) => new()

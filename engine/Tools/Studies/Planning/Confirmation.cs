@@ -19,22 +19,20 @@ internal sealed class Confirmation(PlanStudy study, IProbeRunner? runner)
 
     private PlanRules Rules => study.Planner.Rules;
 
-    /// <summary>Returns the first design that is confirmed, or else the last that was tried; null if the search has none. A design
+    /// <summary>Returns the cheapest design that is confirmed, or else the last that was tried; null if the search has none. A design
     /// without a trial was not simulated.</summary>
     /// <param name="search">The search, which is told of each failure.</param>
-    /// <param name="next">Takes the next design from that search.</param>
+    /// <param name="next">Takes the next design from a search.</param>
     /// <param name="test">What it must pass; null for the target and the losses that it must survive.</param>
-    public async Task<Plan?> RunAsync(DesignSearch search, Func<Plan?> next, Test? test = null)
+    public async Task<Plan?> RunAsync(DesignSearch search, Func<DesignSearch, Plan?> next, Test? test = null)
     {
-        Plan? last = null;
-        for (int attempt = 0; attempt < SearchConstants.SimulationsMax && next() is { } plan; attempt++)
+        var choice = new Choice<Plan>(SearchConstants.SimulationsMax);
+        return await choice.MakeAsync(Ranking(choice, search, next), async plan =>
         {
-            last = await TryAsync(plan, test).ConfigureAwait(false);
-            if (last.Trial is not { IsConfirmed: false })
-                break;
-            search.Refute();
-        }
-        return last;
+            Plan tried = await TryAsync(plan, test).ConfigureAwait(false);
+            // A design whose time ran out is better than none, but not better than one that is confirmed.
+            return (tried, tried.Trial?.IsConfirmed ?? choice.Best is null);
+        }).ConfigureAwait(false) ?? (choice.Failed is [.., var last] ? last : null);
     }
 
     /// <summary>A design with its trial. It has none without a runner, or if the deadline passes.</summary>
@@ -55,6 +53,29 @@ internal sealed class Confirmation(PlanStudy study, IProbeRunner? runner)
         catch (OperationCanceledException) when (Rules.Deadline.IsCancellationRequested)
         {
             return plan;
+        }
+    }
+
+    /// <summary>Larger and larger designs until one passes. If the last step was a long one, then sizes between its two ends.</summary>
+    private IEnumerable<Plan> Ranking(Choice<Plan> choice, DesignSearch search, Func<DesignSearch, Plan?> next)
+    {
+        double failed = double.PositiveInfinity;
+        while (next(search) is { } plan)
+        {
+            yield return plan;
+            if (choice.Best is not null)
+                break;
+            failed = search.Growth;
+            search.Refute();
+        }
+        double passed = search.Growth;
+        while (choice.Best is { } best && passed / failed > SearchConstants.SizeResolution && !Rules.Deadline.IsCancellationRequested)
+        {
+            double middle = Math.Sqrt(passed * failed);
+            Plan? smaller = next(search.Again(middle));
+            if (smaller?.Bill.Total < best.Bill.Total && !choice.Failed.Any(other => other.Changes.SequenceEqual(smaller.Changes)))
+                yield return smaller;
+            (passed, failed) = smaller?.Bill.Total >= choice.Best.Bill.Total ? (middle, failed) : (passed, middle);
         }
     }
 }

@@ -26,6 +26,9 @@ internal static class DesignFile
     /// <summary>The target of a plan is already the peak of a trace.</summary>
     private static readonly WorstStretch Even = new([1], Window);
 
+    /// <summary>A scenario as a design.</summary>
+    public static Design Of(LoadedScenario scenario) => new(scenario.Experiment, scenario.Reading.ContainerGroups);
+
     /// <summary>Reads the scenario of a design.</summary>
     /// <param name="scenario">The user's scenario.</param>
     /// <param name="plan">The design.</param>
@@ -92,7 +95,8 @@ internal static class DesignFile
             ? ScenarioReader.ReadClosedText(text, scenario.File, settings) : ScenarioReader.ReadText(text, scenario.File, settings);
     }
 
-    private static IEnumerable<string> Nominal(LoadedScenario scenario, Func<string, bool> isDecided) =>
+    /// <summary>The overrides that make some uncertain inputs certain, at their stated values.</summary>
+    public static IEnumerable<string> Nominal(LoadedScenario scenario, Func<string, bool> isDecided) =>
         scenario.Reading.Draws!.Inputs.Where(input => isDecided(input.Path)).Select(input => $"{input.Path}={input.Nominal}");
 
     private static string Named(LoadedScenario scenario, string? suffix)

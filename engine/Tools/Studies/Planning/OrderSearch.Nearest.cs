@@ -60,7 +60,7 @@ internal sealed partial class OrderSearch
         {
             double tps = Planner.Rounded(Math.Min(rate.Value, Planner.Target.Tps));
             OrderSearch lower = ForLower(_scenario, Planner.Target with { Tps = tps }, Rules, runner: null);
-            if (tps < Planner.Target.Tps && lower.NextQualified() is { } plan)
+            if (tps < Planner.Target.Tps && lower.NextQualified(lower._search) is { } plan)
                 return plan;
             rate = lower._judged.Select(order => order.Assurance.SafeTps).Where(safe => safe < tps)
                 .Append(SearchConstants.StepDown * tps).Max();

@@ -70,9 +70,9 @@ internal sealed partial class OrderSearch
     }
 
     /// <summary>Steps 1 and 2: the cheapest design that is left and meets the target in enough samples.</summary>
-    private Plan? NextQualified()
+    private Plan? NextQualified(DesignSearch search)
     {
-        while (_judged.Count < SearchConstants.SampledMax && _search.Next() is { } plan)
+        while (_judged.Count < SearchConstants.SampledMax && search.Next() is { } plan)
         {
             Order order = _study.Judge(plan);
             _judged.Add(order);
@@ -83,7 +83,7 @@ internal sealed partial class OrderSearch
             }
             if (Rules.Deadline.IsCancellationRequested)
                 break;
-            _search.Reject();
+            search.Reject();
         }
         return null;
     }

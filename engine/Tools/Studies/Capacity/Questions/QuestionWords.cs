@@ -1,5 +1,7 @@
 using System.Globalization;
+using Aurigraph.Capacity.Draws;
 using Aurigraph.Capacity.Hardware;
+using Aurigraph.Capacity.Planning;
 using Aurigraph.Experiment;
 using Aurigraph.Runs;
 using Aurigraph.Scenarios;
@@ -75,15 +77,12 @@ internal static class QuestionWords
             + ((NearestName.Of(word, Words.Keys) ?? FixedKeyReading.KeyMeant(word)) is { } meant ? $"; did you mean `{meant}`?" : ""),
     };
 
-    /// <summary>The overrides that give every disk of a scenario the speed of a named one. Sizes stay as they are.</summary>
-    public static IEnumerable<string> Disks(LoadedScenario scenario, NamedDisk disk)
-    {
-        IEnumerable<string> hosts = from host in scenario.Experiment.Deployment.Hosts.Index()
-                                    where host.Item.Disk is not null
-                                    select FormattableString.Invariant($"deployment.hosts[{host.Index}].disk");
-        IEnumerable<string> volumes = LayoutWords.Entries(scenario, container => container.Volume is not null).Select(e => $"{e}.volume");
-        return hosts.Concat(volumes).SelectMany(disk.At).Concat(disk.InCosts());
-    }
+    /// <summary>A named disk is certain, also in a figure that it shares with the scenario's guess.</summary>
+    private static IEnumerable<string> Disks(LoadedScenario scenario, NamedDisk disk) =>
+    [
+        .. DesignFile.Nominal(scenario, path => UnknownCosts.IsOfDisk(path) && !path.EndsWith(".size", StringComparison.Ordinal)),
+        .. DesignFile.Of(scenario).Apply(Upgrade.Disks(_ => disk.Model)).Select(change => change.Setting),
+    ];
 
     /// <summary>Containers may have their own value for a key of the whole scenario, which would otherwise stay.</summary>
     private static string Everywhere(LoadedScenario scenario, string key)
