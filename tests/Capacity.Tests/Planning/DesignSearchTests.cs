@@ -107,18 +107,21 @@ public sealed class DesignSearchTests
         Assert.All(ofFirstLayout.Zip(ofFirstLayout[1..]), pair => Assert.True(pair.Second.Highest > pair.First.Highest));
     }
 
-    [Fact]
-    public void Each_failed_simulation_raises_the_load_for_which_all_layouts_are_sized()
+    [Theory]
+    [InlineData(2, 1.16, 1.4)]
+    [InlineData(5, 3.3, 4)]
+    public void Each_failed_simulation_raises_the_load_for_which_all_layouts_are_sized_and_later_ones_raise_it_more(
+        int failures, double least, double most)
     {
         DesignSearch search = new Planner(Small(""), [3, 2], new PlanTarget(90_000, [])).Search(PlanAim.Cheapest, SearchConstants.Headroom);
         Plan plan = search.Next()!;
-        for (int failures = 1; failures < SearchConstants.SimulationsMax; failures++)
+        for (int failed = 0; failed < failures; failed++)
         {
             search.Refute();
             plan = search.Next()!;
         }
 
-        Assert.InRange(plan.Highest / 90_000, 1.7, 2.2);
+        Assert.InRange(plan.Highest / 90_000, least, most);
     }
 
     [Fact]

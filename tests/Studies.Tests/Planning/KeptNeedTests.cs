@@ -100,8 +100,9 @@ public sealed class KeptNeedTests
     }
 
     [Fact]
-    public void The_wait_behind_a_rare_kind_is_its_time_less_what_the_quantile_allows() =>
-        Assert.Equal(1 - (-Math.Log(0.99) / 0.03), LatencyFloor.Of(Load(Plain, Netting).Experiment, 1_000).Finality(0.99), 3);
+    public void Without_a_queue_the_wait_behind_a_rare_kind_is_its_time_less_what_the_quantile_allows() =>
+        Assert.Equal(1 - (-Math.Log(0.99) / 0.03),
+            LatencyFloor.Of(Load(Plain, Netting, "batching.maxDelay=250ms").Experiment, 1_000).Calls.Wait(0.99), 3);
 
     [Fact]
     public void Even_a_rough_probe_covers_whole_periods_of_its_bursts() => Assert.Equal(Duration.FromSeconds(22),

@@ -9,7 +9,7 @@ namespace Aurigraph.Capacity.Planning;
 /// stay as they are.</summary>
 /// <param name="Changes">The settings that differ from the scenario; at least one.</param>
 /// <param name="CeilingTps">The lowest ceiling with them, transactions per second.</param>
-/// <param name="SustainedTps">Their knee, rounded down and confirmed with a second seed.</param>
+/// <param name="SustainedTps">Their knee, rounded down.</param>
 public sealed record BestSettings(IReadOnlyList<PlanChange> Changes, double CeilingTps, double SustainedTps)
 {
     /// <summary>The scenario with these settings.</summary>

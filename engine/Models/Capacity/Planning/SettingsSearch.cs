@@ -1,3 +1,4 @@
+using Aurigraph.Capacity.Ceilings;
 using Aurigraph.Capacity.Search;
 using Aurigraph.Capacity.SteadyStates;
 using Aurigraph.Capacity.Study;
@@ -6,10 +7,10 @@ using Aurigraph.Units;
 
 namespace Aurigraph.Capacity.Planning;
 
-/// <summary>Finds the <see cref="BestSettings"/> of a scenario. Formulas propose candidates, and the most promising one has its knee
-/// measured. The others then challenge it: each is offered a little more than that knee, and takes its place if it sustains that load.
-/// The <see cref="DesignJudge"/> gives the winner its figures, with another seed. If that lowers its load clearly, the others may
-/// challenge it once more.</summary>
+/// <summary>Finds the <see cref="BestSettings"/> of a scenario. Formulas rank the candidates, and the <see cref="DesignJudge"/> finds the
+/// knee of the most promising one. The others then challenge it: each is offered a little more than that knee in a short run. One that
+/// sustains the load is judged with another seed, because the best of many runs may owe something to luck, and takes its place if it
+/// passes again.</summary>
 /// <param name="runner">Runs the simulations.</param>
 /// <param name="serviceLevel">The conditions that a load must meet.</param>
 /// <param name="read">Reads the scenario with some changes, so that a written file means what was simulated. Returns null if the changes
@@ -33,13 +34,13 @@ public sealed class SettingsSearch(
     /// <summary>How long a load must hold; see <see cref="CapacitySettings.Horizon"/>.</summary>
     public Duration? Horizon { get; init; }
 
-    /// <summary>Whether the winner's knee is searched like that of a scenario. Otherwise its load from the contest is confirmed.</summary>
+    /// <summary>Whether the knee of a winner is searched like a scenario's. Otherwise the expected load is only confirmed.</summary>
     public bool SearchesWinner { get; init; }
 
     /// <summary>Whether cores and memory may move between containers; see <see cref="Division"/>.</summary>
     public bool Divides { get; init; }
 
-    /// <summary>The most candidates that are simulated in one contest; at least 1.</summary>
+    /// <summary>The most candidates that are simulated; at least 1.</summary>
     public int CandidatesMax { get; init; } = 10;
 
     /// <summary>What the best candidate sustains by formulas, in transactions per second; 0 if there is none.</summary>
@@ -62,101 +63,76 @@ public sealed class SettingsSearch(
     {
         SettingsSpace space = SpaceOf(scenario, groups, cancellation);
         IReadOnlyList<SettingsCandidate> peaks = await Task.Run(space.Peaks, cancellation).ConfigureAwait(false);
-        peaks = [.. peaks.OrderByDescending(peak => peak.Score)];
-        if (await ContestAsync(space, peaks, lucky: null, GainMin * knee, cancellation).ConfigureAwait(false) is not { } winner)
+        var choice = new Choice<Contender>(CandidatesMax);
+        double ToBeat() => Lead * choice.Best?.Tps ?? GainMin * knee;
+        IEnumerable<Contender> ranking = Ranking(space, [.. peaks.OrderByDescending(peak => peak.Score)], choice, ToBeat);
+        Contender? winner = await choice
+            .MakeAsync(ranking, next => TryAsync(next, ToBeat(), isFirst: choice is { Best: null, Failed: [] }, cancellation))
+            .ConfigureAwait(false);
+        if (winner is not { Judge: { } judge, Knee: { Run.Result.Finality: var finality } found })
             return null;
-        Confirmed confirmed = await ConfirmAsync(winner, knee, cancellation).ConfigureAwait(false);
-        if (Lead * confirmed.Tps < winner.Knee)
-        {
-            // The winner was lucky, so the others had to beat a load that it does not sustain.
-            double toBeat = Math.Max(GainMin * knee, Lead * confirmed.Tps);
-            if (await ContestAsync(space, peaks, winner.Candidate, toBeat, cancellation).ConfigureAwait(false) is { } second
-                && await ConfirmAsync(second, knee, cancellation).ConfigureAwait(false) is var higher && higher.Tps > confirmed.Tps)
-                (winner, confirmed) = (second, higher);
-        }
-        if (confirmed.Tps <= Lead * knee)
-            return null;
-        ScenarioCapacity judged = await confirmed.Judge.DescribeAsync(confirmed.Knee, cancellation).ConfigureAwait(false);
-        return new BestSettings(winner.Candidate.Changes, winner.Candidate.CeilingTps, judged.RoundedTps ?? confirmed.Tps)
+        ScenarioCapacity judged = await judge.DescribeAsync(found, cancellation).ConfigureAwait(false);
+        return new BestSettings(winner.Candidate.Changes, winner.Candidate.CeilingTps, judged.RoundedTps ?? winner.Tps)
         {
             Experiment = winner.Experiment,
             Judged = judged,
-            Finality = confirmed.Knee.Run!.Result.Finality,
+            Finality = finality,
         }.ComparedWith(scenario);
     }
 
-    /// <summary>Tries candidates in turn. Returns the one with the highest knee; null if none sustains the load to beat.</summary>
-    /// <remarks>A second contest begins with the challengers of the lucky winner of the first, and leaves that one out.</remarks>
-    private Task<Contender?> ContestAsync(SettingsSpace space, IReadOnlyList<SettingsCandidate> peaks,
-        SettingsCandidate? lucky, double lowest, CancellationToken cancellation)
+    /// <summary>The candidates whose ceilings allow the load to beat: the peaks of the formulas, and the neighbours of the best.</summary>
+    private IEnumerable<Contender> Ranking(SettingsSpace space, SettingsCandidate[] peaks, Choice<Contender> choice, Func<double> toBeat)
     {
-        var choice = new Choice<Contender>(CandidatesMax);
-        double ToBeat() => Lead * choice.Best?.Knee ?? lowest;
-        return choice.MakeAsync(Ranking(), TryAsync);
-
-        IEnumerable<Contender> Ranking()
+        HashSet<string> taken = new(StringComparer.Ordinal);
+        SettingsCandidate[] waiting = peaks;
+        while (Array.Find(waiting, candidate => CeilingShare * candidate.CeilingTps > toBeat() && taken.Add(candidate.Id)) is { } next)
         {
-            HashSet<string> taken = new(lucky is null ? [] : [lucky.Id], StringComparer.Ordinal);
-            IEnumerable<SettingsCandidate> waiting = lucky is null ? peaks : Challengers(lucky);
-            while (waiting.FirstOrDefault(c => CeilingShare * c.CeilingTps > ToBeat() && taken.Add(c.Id)) is { } next)
-            {
-                if (read(next.Changes) is { } experiment)
-                    yield return new Contender(next, experiment, Knee: 0);
-                if (choice.Best?.Candidate == next)
-                    waiting = Challengers(next);
-            }
+            if (read(next.Changes) is { } experiment)
+                yield return new Contender(next, experiment);
+            if (choice.Best?.Candidate == next)
+                waiting = [.. space.WithSingleNodes(next), .. peaks, .. space.Neighbours(next).OrderByDescending(other => other.Score)];
         }
+    }
 
-        SettingsCandidate[] Challengers(SettingsCandidate best) =>
-            [.. space.WithSingleNodes(best), .. peaks, .. space.Neighbours(best).OrderByDescending(other => other.Score)];
-
-        async Task<(Contender, bool)> TryAsync(Contender next)
+    private async Task<(Contender, bool)> TryAsync(Contender next, double toBeat, bool isFirst, CancellationToken cancellation)
+    {
+        (ExperimentDefinition design, double highest) = (next.Experiment, CeilingShare * next.Candidate.CeilingTps);
+        double? expected = Math.Min(next.Candidate.TimelyTps, highest)
+            / TracePeak.Factor(design.Workload) / BurstPeak.Factor(design, new PlanTarget(highest, serviceLevel));
+        if (!isFirst)
         {
             // A challenger usually loses, and one probe at the load to beat shows that.
-            double guess = choice.Best is null && lucky is null
-                ? next.Candidate.TimelyTps / TracePeak.Factor(next.Experiment.Workload) : ToBeat() / 2;
-            double? knee = await KneeAsync(next.Experiment, guess, ToBeat(), next.Candidate.CeilingTps, cancellation).ConfigureAwait(false);
-            return (next with { Knee = knee ?? 0 }, knee is not null);
+            var rough = new KneeSearch(new Trial(runner, serviceLevel) { Care = ProbeCare.Rough }, new ProbeLog(), KneeSearch.DesignResolution)
+            {
+                Lowest = Math.Max(toBeat, highest / 100),
+                Highest = highest,
+            };
+            expected = (await rough.FindAsync(design, design.Seed, toBeat / 2, cancellation).ConfigureAwait(false)).Bracket.Sustained;
         }
+        if (expected is null)
+            return (next, false);
+        var settings = new CapacitySettings(serviceLevel, SeedCount: 1) { Horizon = Horizon };
+        var judge = new DesignJudge(runner, settings, design with { Seed = unchecked(design.Seed + 1) }, new ProbeLog())
+        {
+            Expected = expected,
+            LowestOfInterest = toBeat,
+            IsAdvised = true,
+            Confirms = !SearchesWinner,
+        };
+        Contender judged = next with { Judge = judge, Knee = await judge.HighestAsync(cancellation).ConfigureAwait(false) };
+        return (judged, judged.Tps > 0);
     }
 
     private SettingsSpace SpaceOf(ExperimentDefinition scenario, IReadOnlyList<int> groups, CancellationToken cancellation) =>
         new(new Design(scenario, groups), serviceLevel, Fixed, cancellation, Divides);
 
-    /// <summary>The knee of a candidate, roughly; null if it is below the lowest load of interest.</summary>
-    private async Task<double?> KneeAsync(
-        ExperimentDefinition candidate, double guess, double lowest, double ceiling, CancellationToken cancellation)
+    /// <summary>A candidate with its scenario. Once it has been judged, it also has its judge and its knee.</summary>
+    private sealed record Contender(SettingsCandidate Candidate, ExperimentDefinition Experiment)
     {
-        var probe = new Trial(runner, serviceLevel) { Care = ProbeCare.Rough };
-        var search = new KneeSearch(probe, new ProbeLog(), KneeSearch.DesignResolution)
-        {
-            Lowest = Math.Max(lowest, ceiling / 100),
-            Highest = CeilingShare * ceiling,
-        };
-        return (await search.FindAsync(candidate, candidate.Seed, guess, cancellation).ConfigureAwait(false)).Bracket.Sustained;
-    }
+        public DesignJudge? Judge { get; init; }
 
-    /// <summary>The winner is the best of many runs with one seed, so it may owe something to luck.</summary>
-    private async Task<Confirmed> ConfirmAsync(Contender winner, double knee, CancellationToken cancellation)
-    {
-        ExperimentDefinition design = winner.Experiment with { Seed = unchecked(winner.Experiment.Seed + 1) };
-        var settings = new CapacitySettings(serviceLevel, SeedCount: 1) { Horizon = Horizon };
-        var judge = new DesignJudge(runner, settings, design, new ProbeLog())
-        {
-            Expected = winner.Knee,
-            LowestOfInterest = Lead * knee,
-            IsAdvised = true,
-            Confirms = !SearchesWinner,
-        };
-        return new Confirmed(judge, await judge.HighestAsync(cancellation).ConfigureAwait(false));
-    }
+        public FoundKnee? Knee { get; init; }
 
-    /// <summary>The judge of a winner, and the knee that it has found so far.</summary>
-    private sealed record Confirmed(DesignJudge Judge, FoundKnee Knee)
-    {
-        public double Tps => Knee.Bracket.Sustained ?? 0;
+        public double Tps => Knee?.Bracket.Sustained ?? 0;
     }
-
-    /// <summary>A candidate with its scenario, and the knee that it has with the scenario's seed; 0 until it has won.</summary>
-    private sealed record Contender(SettingsCandidate Candidate, ExperimentDefinition Experiment, double Knee);
 }

@@ -52,7 +52,8 @@ public sealed class DesignJudge(IProbeRunner runner, CapacitySettings settings, 
 
     private Container? Misfit => design.Deployment.Containers.FirstOrDefault(c => c.FixedMemory > c.Memory);
 
-    private double Guess => Expected ?? (double.IsFinite(Bound) ? Bound : Math.Max(1_000, design.Workload.PeakRate));
+    private double Guess => Expected ?? (double.IsFinite(Bound)
+        ? Bound / BurstPeak.Factor(design, new PlanTarget(Bound, settings.Conditions)) : Math.Max(1_000, design.Workload.PeakRate));
 
     private double Lowest => SteadyLoad.Rounded(Math.Min(Guess / 2, Math.Max(IdleRateMin, Math.Min(Guess * IdleShare, IdleRateMax))));
 
