@@ -18,6 +18,7 @@ internal static class ObstacleWords
     private static string Plain(string resource) => resource switch
     {
         "finality" => "the network and the disks alone take longer than the limit on finality",
+        PlanObstacle.Queries => "long transactions put the nodes so far behind that they refuse queries",
         Resources.TcpLoss => "packet loss slows down each connection between the nodes",
         Resources.Window or Resources.AppendWindow or Resources.BodyWindow => "a connection may have too few bytes in flight",
         Resources.RegionLink => "a link between two sites is full",

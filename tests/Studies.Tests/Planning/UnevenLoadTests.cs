@@ -38,6 +38,21 @@ public sealed class UnevenLoadTests
         Assert.InRange(LatencyFloor.Of(calls.Experiment, 40).Finality(0.95), Math.Max(0.45, 0.7 * simulated), simulated);
     }
 
+    [Theory]
+    [InlineData(0.5, false)]
+    [InlineData(5, true)]
+    public void Formulas_and_simulation_agree_on_whether_long_calls_make_a_node_refuse_queries(double percent, bool refuses)
+    {
+        string mix = FormattableString.Invariant($"[{{name: pay, share: {100 - percent}%}}, {{name: long, share: {percent}%, cpu: 400ms}}]");
+        LoadedScenario calls = Load(Plain, $"workload.mix={mix}", "workload.queries.perTransaction=1",
+            "workload.stages=[{rate: 20/s, for: rest}]", "duration=300s", "thresholds=[]");
+
+        double? answered = Simulator.Run(calls, null, null, CancellationToken.None).Result.Queries!.AnsweredShare;
+
+        Assert.Equal(refuses, answered < 0.999);
+        Assert.Equal(refuses, !Planner.IsMet(calls.Experiment, new PlanTarget(20, []), headroom: 0));
+    }
+
     [Fact]
     public async Task A_limit_that_the_queue_of_long_calls_breaks_is_refused_without_a_simulation()
     {

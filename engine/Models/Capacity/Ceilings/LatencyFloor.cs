@@ -28,9 +28,10 @@ public sealed record LatencyFloor(
     /// <summary>The calls that can hold up other transactions.</summary>
     internal LongCalls Calls { get; init; } = LongCalls.None;
 
-    /// <summary>The lower bound for a quantile of finality. The transactions of a batch arrive evenly over its age.</summary>
+    /// <summary>The lower bound for a quantile of finality. The transactions of a batch arrive evenly over its age. Those that
+    /// wait for a call also go through all stages.</summary>
     /// <param name="share">The quantile, 0 to 1, for example 0.95.</param>
-    public double Finality(double share) => Math.Max(WithoutBatching + (Batching * share), Calls.Wait(share));
+    public double Finality(double share) => WithoutBatching + Math.Max(Batching * share, Calls.Wait(share));
 
     /// <summary>Computes the bound for an experiment.</summary>
     /// <param name="experiment">The experiment.</param>

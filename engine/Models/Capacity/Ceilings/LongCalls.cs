@@ -1,5 +1,6 @@
 using Aurigraph.Applications.Mixes;
 using Aurigraph.Experiment;
+using Aurigraph.Measurement;
 using MathNet.Numerics;
 using MathNet.Numerics.RootFinding;
 
@@ -21,6 +22,9 @@ internal sealed record LongCalls(IReadOnlyList<TransactionKind> Kinds, double Tp
     /// <summary>The terms of Erlang's sum alternate, and lose their digits for waits of more than so many calls.</summary>
     private const double QueuedMax = 10;
 
+    /// <summary>A node that is further behind refuses queries, unless the committed stream itself may wait longer.</summary>
+    internal const double StaleSeconds = 1;
+
     public static LongCalls None { get; } = new([], 0);
 
     /// <summary>The longest time for which a batch stays open, seconds; infinite if a batch waits for the one before.</summary>
@@ -35,6 +39,11 @@ internal sealed record LongCalls(IReadOnlyList<TransactionKind> Kinds, double Tp
             BatchSeconds = experiment.Batching is { Policy: not BatchingPolicy.Waiting } timed ? timed.MaxDelay.Seconds : double.PositiveInfinity,
             MeanTps = tps,
         };
+
+    /// <summary>How far the calls put a node behind for the share of the time in which it may refuse queries, relative to the lag at
+    /// which it does so. Above 1, it refuses too many; 0 without queries.</summary>
+    public static double Staleness(ExperimentDefinition experiment, double tps) => experiment.Workload.QueriesPerTransaction > 0
+        ? Of(experiment, tps).Wait(1 - LoadShares.RefusedMax) / (StaleSeconds + experiment.Observers.MaxDelay.Seconds) : 0;
 
     /// <summary>Seconds that a quantile of the transactions waits at least.</summary>
     /// <param name="share">The quantile, 0 to 1.</param>

@@ -1,6 +1,7 @@
 using Aurigraph.Capacity.Ceilings;
 using Aurigraph.Capacity.Hardware;
 using Aurigraph.Experiment;
+using Aurigraph.Measurement;
 using Aurigraph.Units;
 
 namespace Aurigraph.Capacity.Planning;
@@ -36,7 +37,8 @@ internal static class Obstacles
         new("tolerance", "tolerance", 0, $"{new RegularLayouts(space).Intolerance() ?? "no layout keeps all rules"}; a search moves no "
             + "container to another host or region, so add an entry of `deployment.containers` there");
 
-    /// <summary>The limit on finality that is below the lower bound of finality times a factor; null when there is none.</summary>
+    /// <summary>The limit on finality that is below the lower bound of finality times a factor, or the long calls that make nodes
+    /// refuse queries; null when there is neither.</summary>
     public static PlanObstacle? TooSlow(ExperimentDefinition experiment, PlanTarget target, double stretch)
     {
         var floor = LatencyFloor.WithAnyLeader(experiment, target.Tps);
@@ -44,7 +46,7 @@ internal static class Obstacles
         {
             if (floor.Finality(share) * stretch <= seconds)
                 continue;
-            bool isOfCalls = floor.Calls.Wait(share) >= floor.Finality(share);
+            bool isOfCalls = floor.Calls.Wait(share) >= floor.Finality(share) / 2;
             string leader = FarLeaders.Of(experiment)?.Region is { } region ? $", if a validator in {region} leads" : "";
             string formula = isOfCalls ? $"{expression}: {floor.Calls.Explain(share)}"
                 : $"{expression}: {Explain(floor, share)} = {Figures.Time(floor.Finality(share))} without queueing{leader}";
@@ -54,7 +56,8 @@ internal static class Obstacles
                 IsOfCalls = isOfCalls,
             };
         }
-        return null;
+        return LongCalls.Staleness(experiment, target.Tps) <= 1 ? null
+            : new PlanObstacle(PlanObstacle.Queries, PlanObstacle.Queries, 0, floor.Calls.Explain(1 - LoadShares.RefusedMax));
     }
 
     private static PlanTarget Slower(PlanTarget target, double floorSeconds)

@@ -141,6 +141,9 @@ public sealed record PlanObstacle(string Law, string Resource, double Limit, str
     /// <summary>The law and the resource if no machine of a list is large enough.</summary>
     public const string Machines = "machines";
 
+    /// <summary>The law and the resource if long calls make nodes refuse too many queries.</summary>
+    public const string Queries = "queries";
+
     /// <summary>A condition under which the target could be reached but that cannot be bought; null when none is known.</summary>
     public string? Condition { get; init; }
 

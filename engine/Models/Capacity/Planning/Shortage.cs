@@ -79,11 +79,11 @@ internal sealed class Shortage(DesignSpace space, double load, double headroom, 
     private static bool FitsHosts(Deployment deployment) =>
         deployment.Containers.All(c => deployment.HostOf(c) is not { } host || (c.Cores <= host.Cores && c.Memory <= host.Memory));
 
-    /// <summary>The share of the tightest limit on finality that a design needs.</summary>
+    /// <summary>The share of the tightest limit on finality, or on the lag of a node with queries, that a design needs.</summary>
     private double Lateness(ExperimentDefinition design) => space.Target.FinalityLimits
         .Select(limit => Stretch * LatencyFloor.WithAnyLeader(design, space.Target.Tps).Finality(limit.Share)
             / Math.Max(1e-9, limit.Seconds))
-        .DefaultIfEmpty().Max();
+        .Append(LongCalls.Staleness(design, space.Target.Tps)).Max();
 
     private IEnumerable<(string Resource, double Use)> Strains(ExperimentDefinition design)
     {

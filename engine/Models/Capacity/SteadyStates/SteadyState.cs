@@ -42,9 +42,6 @@ public sealed partial class SteadyState
     private const double LagMin = 0.002;
     private const double LagCertain = 0.05;
 
-    /// <summary>A node that is further behind refuses queries.</summary>
-    private const double StaleMs = 1_000;
-
     private static readonly SteadyVerdict Passes = new(SteadyOutcome.Sustained, "");
     private static readonly SteadyVerdict MayPass = Passes with { IsDoubtful = true };
 
@@ -222,7 +219,7 @@ public sealed partial class SteadyState
         foreach (LagTrend lag in LagTrend.Of(_experiment, _result).Where(lag => lag.Share > LagMin).OrderByDescending(lag => lag.Share))
             yield return lag.IsSignificant ? Lagging(lag) : Passes with { IsDoubtful = lag.Share > GrowthUnseen };
         // A lag that every burst builds up has no trend.
-        bool isStale = _result.Nodes.Any(node => node.LagMs.P95 > StaleMs * _result.Slowdown);
+        bool isStale = _result.Nodes.Any(node => node.LagMs.P95 > 1_000 * LongCalls.StaleSeconds * _result.Slowdown);
         if (isStale && _result.Warnings.Any(warning => warning.Code == Warning.NodesBehind))
             yield return new SteadyVerdict(SteadyOutcome.MissesServiceLevel, "business or slim nodes lag far behind the leader");
         yield return FillTrend.First(_series.Fills, _from, _series.StepSeconds) is { } fills ? Filling(fills)

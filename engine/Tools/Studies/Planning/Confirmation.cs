@@ -19,8 +19,8 @@ internal sealed class Confirmation(PlanStudy study, IProbeRunner? runner)
 
     private PlanRules Rules => study.Planner.Rules;
 
-    /// <summary>Returns the cheapest design that is confirmed, or else the last that was tried; null if the search has none. A design
-    /// without a trial was not simulated.</summary>
+    /// <summary>Returns the cheapest design that is confirmed, or else the first that was tried, since larger ones did not help; null if
+    /// the search has none. A design without a trial was not simulated.</summary>
     /// <param name="search">The search, which is told of each failure.</param>
     /// <param name="next">Takes the next design from a search.</param>
     /// <param name="test">What it must pass; null for the target and the losses that it must survive.</param>
@@ -32,7 +32,7 @@ internal sealed class Confirmation(PlanStudy study, IProbeRunner? runner)
             Plan tried = await TryAsync(plan, test).ConfigureAwait(false);
             // A design whose time ran out is better than none, but not better than one that is confirmed.
             return (tried, tried.Trial?.IsConfirmed ?? choice.Best is null);
-        }).ConfigureAwait(false) ?? (choice.Failed is [.., var last] ? last : null);
+        }).ConfigureAwait(false) ?? (choice.Failed is [var first, ..] ? first : null);
     }
 
     /// <summary>A design with its trial. It has none without a runner, or if the deadline passes.</summary>
