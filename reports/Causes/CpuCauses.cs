@@ -70,7 +70,8 @@ internal sealed class CpuCauses(Evidence run, string finding, ResourceUse? use)
             return Evidence.Found(CauseKinds.Thread, cause, $"Use cores that are {Times} as fast, or lower the load.", run.FasterCores);
         Container[] peers = run.Peers([container]);
         return Evidence.Found(CauseKinds.Thread, cause, "Spread the clients over twice as many business nodes, with twice the memory.",
-            run.Overrides(Upgrade.Memory(c => c.Memory * 2, peers), design => design.Shaped(container.Role, now => (now.Count, 2 * now.Nodes))));
+            run.Overrides(Upgrade.Memory(c => c.Memory * 2, peers),
+                design => design.Shaped(container.Role, now => (now.Count, 2 * now.Nodes))));
     }
 
     /// <summary>For a node that is slow at applying entries. Containers whose cores are full get more of them in any case.</summary>

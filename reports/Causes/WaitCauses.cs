@@ -79,7 +79,8 @@ internal sealed class WaitCauses(Evidence run)
         string? region = Array.Find(all, c => c.Role == Scenario.Workload.SubmitTo)?.Region;
         return Scenario.Network.Links.Count == 0 || region is null
             ? [$"network.default.latency={Scenario.Network.Default.Latency.Mean / Shorter}"]
-            : run.Overrides(design => design.WithEntries(all, c => c with { Region = region }).WithHostsOf(all, h => h with { Region = region }));
+            : run.Overrides(design => design.WithEntries(all, c => c with { Region = region })
+                .WithHostsOf(all, h => h with { Region = region }));
     }
 
     private Diagnosis Pauses(string finding) => Scenario.Pauses is null

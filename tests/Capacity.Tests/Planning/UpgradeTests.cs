@@ -41,7 +41,8 @@ public sealed class UpgradeTests
     [Fact]
     public void A_change_of_one_container_applies_to_its_entry_and_its_host_grows_for_all_of_them() => Assert.Equal(
         ["deployment.hosts[0].memory=12GB", "deployment.containers[0].memory=4GB"],
-        Now.Apply(Upgrade.OnLargerHosts(Upgrade.Memory(c => c.Memory * 2, [Now.Experiment.Deployment.Containers[1]]))).Select(k => k.Setting));
+        Now.Apply(Upgrade.OnLargerHosts(Upgrade.Memory(c => c.Memory * 2, [Now.Experiment.Deployment.Containers[1]])))
+            .Select(key => key.Setting));
 
     [Fact]
     public void A_disk_changes_only_where_its_figure_is_stated()

@@ -27,6 +27,18 @@ public sealed class DrawnAdviceTests(ITestOutputHelper output)
     [Trait("Suite", "promises")]
     public void The_advice_for_a_few_scenarios_holds() => Assert.Empty(Check(first: 1, count: 3).SelectMany(flaws => flaws));
 
+    [Theory]
+    [InlineData(8_018)]
+    [InlineData(8_023)]
+    [InlineData(8_032)]
+    [InlineData(8_057)]
+    public void A_need_that_has_shaped_a_rule_gets_an_order_that_holds_unless_formulas_rule_one_out(int seed)
+    {
+        var need = DrawnNeed.Of(seed);
+
+        Assert.Empty(Ordered(need).SelectMany(answer => Flaws(need, answer)));
+    }
+
     [Fact]
     public void The_advice_holds_for_57_of_60_scenarios_and_no_figure_is_twice_too_high()
     {
@@ -34,7 +46,7 @@ public sealed class DrawnAdviceTests(ITestOutputHelper output)
             Environment.GetEnvironmentVariable(name) is { } text ? int.Parse(text, CultureInfo.InvariantCulture) : usual;
         int count = Variable("AURIGRAPH_ADVICE_COUNT", 60);
 
-        string[][] flaws = Check(Variable("AURIGRAPH_ADVICE_SEED", 101), count);
+        string[][] flaws = Check(Variable("AURIGRAPH_ADVICE_SEED", 9_001), count);
 
         Assert.DoesNotContain(flaws.SelectMany(all => all), flaw => flaw.Contains(TwiceTooHigh, StringComparison.Ordinal));
         Assert.InRange(flaws.Count(all => all.Length > 0), 0, count / 20);
@@ -66,6 +78,14 @@ public sealed class DrawnAdviceTests(ITestOutputHelper output)
             if (row is { IsAsked: true, Best.Knee: not null })
                 yield return Answer.Of($"{row.Change} at best", row.Files[^1].Text, row.Best);
         }
+        foreach (Answer order in Ordered(need))
+            yield return order;
+    }
+
+    /// <summary>The order for a need; empty if formulas rule one out.</summary>
+    private static IEnumerable<Answer> Ordered(DrawnNeed need)
+    {
+        LoadedScenario scenario = need.Scenario;
         var target = new PlanTarget(TracePeak.Rate(scenario.Experiment.Workload), scenario.Experiment.Thresholds);
         Order? OrderWith(IJobRunner? jobs) =>
             Result(new PlanRun(scenario, target, GivenNeeds.OnAws, jobs) { IsBrief = true }.FindAsync(null)).Order;

@@ -20,7 +20,8 @@ public sealed class UnevenLoadTests
     [InlineData(1_000, 1.48, 1.52)]
     [InlineData(5_000, 1, 1)]
     public void A_burst_needs_less_capacity_the_longer_its_transactions_may_wait(double limitMs, double least, double most) =>
-        Assert.InRange(BurstPeak.Factor(Load(Plain, Bursts).Experiment, new PlanTarget(1_000, [P99 with { Limit = limitMs }])), least, most);
+        Assert.InRange(
+            BurstPeak.Factor(Load(Plain, Bursts).Experiment, new PlanTarget(1_000, [P99 with { Limit = limitMs }])), least, most);
 
     [Fact]
     public void An_order_for_bursts_has_the_cores_for_them() =>
@@ -43,7 +44,8 @@ public sealed class UnevenLoadTests
     [InlineData(5, true)]
     public void Formulas_and_simulation_agree_on_whether_long_calls_make_a_node_refuse_queries(double percent, bool refuses)
     {
-        string mix = FormattableString.Invariant($"[{{name: pay, share: {100 - percent}%}}, {{name: long, share: {percent}%, cpu: 400ms}}]");
+        string mix =
+            FormattableString.Invariant($"[{{name: pay, share: {100 - percent}%}}, {{name: long, share: {percent}%, cpu: 400ms}}]");
         LoadedScenario calls = Load(Plain, $"workload.mix={mix}", "workload.queries.perTransaction=1",
             "workload.stages=[{rate: 20/s, for: rest}]", "duration=300s", "thresholds=[]");
 

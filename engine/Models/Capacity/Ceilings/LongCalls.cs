@@ -36,7 +36,8 @@ internal sealed record LongCalls(IReadOnlyList<TransactionKind> Kinds, double Tp
     public static LongCalls Of(ExperimentDefinition experiment, double tps) => experiment.Workload.Mix is not { } mix ? None
         : new(mix.Kinds, tps * Unevenness(experiment.Workload.Burst, mix.Kinds))
         {
-            BatchSeconds = experiment.Batching is { Policy: not BatchingPolicy.Waiting } timed ? timed.MaxDelay.Seconds : double.PositiveInfinity,
+            BatchSeconds = experiment.Batching.Policy == BatchingPolicy.Waiting ? double.PositiveInfinity
+                : experiment.Batching.MaxDelay.Seconds,
             MeanTps = tps,
         };
 

@@ -40,7 +40,7 @@ public sealed record Design(ExperimentDefinition Experiment, IReadOnlyList<int> 
     /// <summary>Makes a change, and returns the scenario keys that state it.</summary>
     public IReadOnlyList<PlanChange> Apply(Change change) =>
     [
-        .. DesignKey.Values(this).Zip(DesignKey.Values(change(this)), (before, after) => new PlanChange(after.Path, before.Text, after.Text))
+        .. DesignKey.Values(this).Zip(DesignKey.Values(change(this)), (old, key) => new PlanChange(key.Path, old.Text, key.Text))
             .Where(key => key.To != key.From && key.To != DesignKey.Unused),
     ];
 

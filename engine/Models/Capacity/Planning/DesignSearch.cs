@@ -83,7 +83,8 @@ public sealed class DesignSearch
                 .ThenBy(entry => entry.Sized!.Excess).ThenBy(entry => entry.Place).Take(SearchConstants.ClosestLayouts),
         ];
         PlanObstacle obstacle = closest is [var first, ..]
-            ? Obstacles.Of(first.Sized!, _space, new Shortage(_space, first.Load, _headroom, _space.GrowthForBursts(_headroom))) : Obstacles.WithoutLayout(_space);
+            ? Obstacles.Of(first.Sized!, _space, new Shortage(_space, first.Load, _headroom, _space.GrowthForBursts(_headroom)))
+            : Obstacles.WithoutLayout(_space);
         return _sheets.Of(_space.Now) with
         {
             Outcome = PlanOutcome.Forbidden,

@@ -19,8 +19,10 @@ internal static class Obstacles
             return WithCondition(lowest, design, shortage.Tps, space.Rules);
         if (space.Conditions(design).Select(e => TooSlow(e, space.Target, shortage.Stretch)).FirstOrDefault(o => o is not null) is { } slow)
             return slow;
-        if (closest.Lacks.ContainsKey(Shortage.Finality) && TooSlow(space.WithSlowCalls(design), space.Target, shortage.Stretch) is { } tight)
-            return tight with { Formula = $"{tight.Formula}, if calls take {NumberFormat.Percent(SearchConstants.SlowerCores - 1)} longer" };
+        string slower = $", if calls take {NumberFormat.Percent(SearchConstants.SlowerCores - 1)} longer";
+        if (space.Conditions(space.WithSlowCalls(design)).Select(e => TooSlow(e, space.Target, shortage.Stretch)).OfType<PlanObstacle>()
+            .FirstOrDefault() is { } tight)
+            return tight with { Formula = tight.Formula + slower };
         string resource = closest.Lacks.MaxBy(lack => lack.Value).Key;
         return resource switch
         {

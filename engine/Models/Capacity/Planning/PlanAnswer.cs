@@ -16,7 +16,7 @@ public sealed record PlanAnswer
     /// <summary>The rules of the search.</summary>
     public required PlanRules Rules { get; init; }
 
-    /// <summary>The first of <see cref="Designs"/> if the target is reached. Otherwise the last design that was tried, or the reason why
+    /// <summary>The first of <see cref="Designs"/> if the target is reached. Otherwise the first design that was tried, or the reason why
     /// there is none.</summary>
     public required Plan First { get; init; }
 
@@ -39,7 +39,7 @@ public sealed record PlanAnswer
     /// rate.</summary>
     public double? CalculatedTps { get; init; }
 
-    /// <summary>The last design for the lowest rate that the ceilings allow but no simulation confirmed; null if there is no such rate or
+    /// <summary>The first design for the lowest rate that the ceilings allow but no simulation confirmed; null if there is no such rate or
     /// a design reaches the target.</summary>
     public Plan? Refuted { get; init; }
 

@@ -16,7 +16,7 @@ public sealed record PlanChange(string Path, string From, string To)
             .Where(change => change.From != change.To),
     ];
 
-    /// <summary>The changes of a design as arguments of <c>--set</c>, with <c>[*]</c> where all hosts or all entries change alike.</summary>
+    /// <summary>The changes of a design as arguments of <c>--set</c>, with <c>[*]</c> where all items of a list change alike.</summary>
     public static IEnumerable<string> Briefly(IEnumerable<PlanChange> changes, Design design) =>
         from change in changes
         group change by (Key: PlanRules.WithoutIndexes(change.Path), change.To) into alike

@@ -102,7 +102,8 @@ public sealed class SettingsSearch(
         if (!isFirst)
         {
             // A challenger usually loses, and one probe at the load to beat shows that.
-            var rough = new KneeSearch(new Trial(runner, serviceLevel) { Care = ProbeCare.Rough }, new ProbeLog(), KneeSearch.DesignResolution)
+            var brief = new Trial(runner, serviceLevel) { Care = ProbeCare.Rough };
+            var rough = new KneeSearch(brief, new ProbeLog(), KneeSearch.DesignResolution)
             {
                 Lowest = Math.Max(toBeat, highest / 100),
                 Highest = highest,

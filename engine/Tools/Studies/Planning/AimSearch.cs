@@ -44,7 +44,7 @@ internal sealed class AimSearch(LoadedScenario scenario, PlanTarget target, Plan
     }
 
     /// <summary>Finds the highest rate that the ceilings allow, and from there downwards one that a simulation confirms.</summary>
-    /// <param name="last">The refusal of the target, or the last design that a simulation refuted.</param>
+    /// <param name="last">The refusal of the target, or a design that a simulation refuted.</param>
     private async Task<PlanAnswer> BelowTargetAsync(Plan last)
     {
         double? calculated = last.Obstacle is null ? target.Tps : Planner.HighestRate(last);
