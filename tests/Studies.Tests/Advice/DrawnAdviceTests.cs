@@ -32,12 +32,16 @@ public sealed class DrawnAdviceTests(ITestOutputHelper output)
     [InlineData(8_023)]
     [InlineData(8_032)]
     [InlineData(8_057)]
+    [InlineData(9_007)]
     public void A_need_that_has_shaped_a_rule_gets_an_order_that_holds_unless_formulas_rule_one_out(int seed)
     {
         var need = DrawnNeed.Of(seed);
 
         Assert.Empty(Ordered(need).SelectMany(answer => Flaws(need, answer)));
     }
+
+    [Fact]
+    public void The_advice_holds_for_a_scenario_whose_larger_write_buffers_would_leave_no_memory() => Assert.Empty(Check(seed: 9_014));
 
     [Fact]
     public void The_advice_holds_for_57_of_60_scenarios_and_no_figure_is_twice_too_high()

@@ -85,8 +85,9 @@ internal sealed class MachineNeed
             (Demand Demand, int Disk)[] disks = [.. cases.SelectMany(one => one.Layout.Containers.Index()
                 .Where(c => ids.Contains(c.Item.Id)).Select(c => (one.Demand, one.Layout.DiskIndexOf(c.Index))))];
             double Most(Func<Demand, int, double> of) => disks.Select(disk => of(disk.Demand, disk.Disk)).DefaultIfEmpty().Max();
+            double cold = users.DistinctBy(c => c.Role).Select(c => Strain.ColdReads(whole, c, shortage.Load)).DefaultIfEmpty().Max();
             return new DiskLoad(bytes, moreBandwidth + Most((d, i) => d.Durable[i] + d.Background[i] + d.Reads[i]),
-                Most((d, i) => d.Blocks[i]), maySpin);
+                Math.Max(cold, Most((d, i) => d.Blocks[i])), maySpin);
         }
 
         MachineNeed NeedOf(IGrouping<string, (int Index, BilledMachine Item)> kind)

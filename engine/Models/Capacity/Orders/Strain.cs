@@ -10,6 +10,10 @@ namespace Aurigraph.Capacity.Orders;
 /// <summary>What a recommendation must respect although it limits no commit.</summary>
 internal static class Strain
 {
+    /// <summary>A guess: a cache must be full after half of the time that a restart may take, so that the node can catch up in the
+    /// rest.</summary>
+    private const double RefillSeconds = 10;
+
     /// <summary>The shares of resources that a rate uses in ways that no ceiling counts. A resource may come twice.</summary>
     /// <param name="experiment">The design.</param>
     /// <param name="tps">The target's rate.</param>
@@ -19,7 +23,20 @@ internal static class Strain
         var layout = new Layout(experiment, Layout.LeaderKinds(experiment)[0]);
         Demand demand = new DemandModel(layout).At(tps);
         IEnumerable<(string, double)> afterLoss = lost is { } unit ? new Takeover(layout, demand, unit).Uses() : [];
-        return afterLoss.Prepend((Resources.DiskBandwidth, OfDisks(layout, demand)));
+        double cold = layout.Containers.Index().DistinctBy(c => (c.Item.Role, c.Item.StateCache, layout.DiskUsedBy(c.Index))).Max(c =>
+            ColdReads(experiment, c.Item, tps) * layout.DiskUsedBy(c.Index).SecondsPerRead(StoreModel.BlockBytes));
+        return afterLoss.Prepend((Resources.DiskBandwidth, OfDisks(layout, demand))).Append((Resources.StoreReads, cold));
+    }
+
+    /// <summary>The blocks of accounts that a node must read each second after a restart: enough to fill its cache in time, or else one
+    /// for each lookup.</summary>
+    public static double ColdReads(ExperimentDefinition experiment, Container container, double tps)
+    {
+        if (!experiment.Storage.IsOnDisk || container.Role == NodeRole.Slim)
+            return 0;
+        double accounts = experiment.Workload.Accounts.Count * experiment.Storage.AccountSize;
+        double blocks = Math.Min(container.StateCache.Bytes, accounts) / StoreModel.BlockBytes;
+        return Math.Min(blocks / RefillSeconds, tps * StoreModel.Of(experiment, container).OfAccounts().ReadsPerTransaction);
     }
 
     /// <summary>The cores that each container keeps busy below its ceiling. Ceilings count no wake-ups of the threads that serve and

@@ -17,6 +17,7 @@ internal sealed class SettingsSpace
     private const double Sharpness = 6;
 
     private const double NoticeableUse = 0.3;
+    private const double FixedShareMax = 0.9;
     private const int HalvingsMax = 6;
     private const int ValidatorsMin = 3;
 
@@ -171,6 +172,15 @@ internal sealed class SettingsSpace
         || DiskFootprint.Disks(design.Deployment).All(disk => disk.Size is not { } size
             || disk.Containers.Sum(c => c.Nodes.Count * StoredGrowth.State(design, c, existing: 1)) <= size.Bytes);
 
+    /// <summary>With next to no memory for the load, a design passes a probe and fails minutes later. It may be as tight as the
+    /// scenario already is.</summary>
+    private bool HasRoomForLoad(ExperimentDefinition design)
+    {
+        static double Taken(Container container) => (double)container.FixedMemory.Bytes / container.Memory.Bytes;
+        return design.Deployment.Containers.All(c => Taken(c) <= FixedShareMax
+            || _space.Now.Entries.Any(stated => stated.Role == c.Role && Taken(c) <= Taken(stated) && Taken(stated) <= 1));
+    }
+
     /// <summary>Settings may cost validators. But the network still survives the loss of as many containers, hosts and sites, and no
     /// organisation gains votes over another.</summary>
     private bool IsAllowed(ExperimentDefinition design)
@@ -182,6 +192,7 @@ internal sealed class SettingsSpace
                 .All(unit => Tolerance.OfQuorum(design, unit) >= Tolerance.OfQuorum(scenario, unit))
             && scenario.Deployment.Containers.Select(c => c.Organisation).Distinct()
                 .All(owner => Math.Abs(Share(design, owner) - Share(scenario, owner)) < 1e-9)
-            && _space.HasLinkedNodes(design) && HasRoomForAccounts(design) && (_division?.Allows(design) ?? true);
+            && _space.HasLinkedNodes(design) && HasRoomForAccounts(design) && HasRoomForLoad(design)
+            && (_division?.Allows(design) ?? true);
     }
 }
