@@ -4,6 +4,7 @@ using Aurigraph.Reports.Model;
 using Aurigraph.Reports.Profiles;
 using Aurigraph.Reports.Workloads;
 using Aurigraph.Units;
+using static Aurigraph.Reports.Summary.JsonParts;
 
 namespace Aurigraph.Reports.Summary;
 
@@ -413,14 +414,4 @@ public static class SummaryDocument
         NodeRole.Slim => "slim",
         _ => throw new ArgumentOutOfRangeException(nameof(role), role, "A node is a validator, a business node or a slim node."),
     };
-
-    private static JsonArray List<T>(IReadOnlyList<T> items, Func<T, JsonNode?> of)
-    {
-        JsonArray array = [];
-        foreach (T item in items)
-            array.Add(of(item));
-        return array;
-    }
-
-    private static JsonNode? Number(double? value) => value is { } number && double.IsFinite(number) ? JsonValue.Create(number) : null;
 }

@@ -5,6 +5,7 @@ using Aurigraph.Reports.Capacity.Decision;
 using Aurigraph.Reports.Capacity.Judgement;
 using Aurigraph.Reports.Capacity.Tables;
 using Aurigraph.Reports.Capacity.Wording;
+using static Aurigraph.Reports.Summary.JsonParts;
 
 namespace Aurigraph.Reports.Capacity.Document;
 

@@ -14,6 +14,7 @@ using Aurigraph.Reports.Horizons;
 using Aurigraph.Reports.Planning;
 using Aurigraph.Reports.Summary;
 using Aurigraph.Units;
+using static Aurigraph.Reports.Summary.JsonParts;
 
 namespace Aurigraph.Reports.Capacity.Document;
 
@@ -312,14 +313,4 @@ public static partial class CapacityDocument
         }
         return roles;
     }
-
-    private static JsonArray List<T>(IEnumerable<T> items, Func<T, JsonNode?> of)
-    {
-        JsonArray array = [];
-        foreach (T item in items)
-            array.Add(of(item));
-        return array;
-    }
-
-    private static JsonNode? Number(double? value) => value is { } number && double.IsFinite(number) ? JsonValue.Create(number) : null;
 }
