@@ -85,7 +85,7 @@ internal static class DecisionTables
 
     /// <summary>The best settings of each scenario that has some.</summary>
     public static ReportTable Settings(StudyView view) => new("settings", "The best that the same hardware can do",
-        "Each load was confirmed with a second seed. The files are beside this report, and have the recommended load",
+        "Each load was simulated. The files are beside this report, and have the recommended load",
         [new("Scenario", ColumnKind.Head), new("Highest TPS", ColumnKind.Strong), new("Model’s error", ColumnKind.Number),
          new("Recommended", ColumnKind.Number), new("Finality p95", ColumnKind.Number), new("Settings"), new("What you give up"),
          new("File", ColumnKind.Code)],

@@ -25,8 +25,8 @@ internal static class MethodNotes
                 + "as far as it moves the lowest calculated ceiling. The error that the model had in live runs is added. The verdict "
                 + "uses this range. The column “Model’s error” is the same range with disks, NICs and hosts as stated."),
             ("Best settings", "Formulas rank the combinations of nodes per container, place of the balances, caches, buffers, batches and "
-                + "dissemination. Up to ten of them are simulated, and the best is judged like a scenario, with a second seed and to "
-                + "within 5 %."),
+                + "dissemination. Up to ten of them are simulated, and the best is judged like a scenario, to within 5 %. One that "
+                + "beats an earlier one must do so with two seeds."),
             ("Interval over all inputs", (view.Subject is { Capacity.Drawn: { } drawn } ? DrawnWords.Method(drawn)
                 : "Each seed is simulated with a random sample of the uncertain costs. The interval runs from the 5th to the 95th "
                     + "percentile of the knees.")

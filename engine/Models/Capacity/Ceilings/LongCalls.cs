@@ -65,7 +65,7 @@ internal sealed record LongCalls(IReadOnlyList<TransactionKind> Kinds, double Tp
     /// <summary>The wait and its cause as a clause. There is at least one kind.</summary>
     public string Explain(double share)
     {
-        TransactionKind longest = Kinds.Where(kind => kind.Share > 0).MaxBy(kind => kind.CpuNs)!;
+        TransactionKind longest = Kinds.Where(kind => kind.Share > 0).MaxBy(kind => (QueuedWait(kind, share), kind.CpuNs))!;
         return $"calls of the kind `{longest.Name}` take {Figures.Time(longest.CpuNs / 1e9)} each, and hold up "
             + $"{Figures.Number(100 * (1 - share))} % of the transactions for at least {Figures.Time(Wait(share))}";
     }
@@ -77,7 +77,8 @@ internal sealed record LongCalls(IReadOnlyList<TransactionKind> Kinds, double Tp
     private double QueuedWait(TransactionKind kind, double share)
     {
         double seconds = kind.CpuNs / 1e9, calls = MeanTps * kind.Share;
-        if (seconds <= BatchesMin * BatchSeconds)
+        // A queue has no longest wait, and how much of it a run meets depends on its length.
+        if (share >= 1 || seconds <= BatchesMin * BatchSeconds)
             return 0;
         double busy = seconds * (BatchSeconds > 0 ? (1 - Math.Exp(-calls * BatchSeconds)) / BatchSeconds : calls);
         return busy <= 1 - share ? 0 : busy >= 1 || Within(QueuedMax, busy) <= share ? QueuedMax * seconds

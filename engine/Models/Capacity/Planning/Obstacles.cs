@@ -15,7 +15,8 @@ internal static class Obstacles
         ExperimentDefinition design = closest.Design.Experiment;
         if (closest.Misfit is { } misfit)
             return new PlanObstacle(PlanObstacle.Machines, PlanObstacle.Machines, shortage.Tps / closest.Excess, misfit);
-        if (PlanSheets.Lowest(design, space) is { } lowest && lowest.Tps < shortage.Tps)
+        // A design is late only if it lacks nothing else.
+        if (!closest.Lacks.ContainsKey(Shortage.Finality) && PlanSheets.Lowest(design, space) is { } lowest && lowest.Tps < shortage.Tps)
             return WithCondition(lowest, design, shortage.Tps, space.Rules);
         if (space.Conditions(design).Select(e => TooSlow(e, space.Target, shortage.Stretch)).FirstOrDefault(o => o is not null) is { } slow)
             return slow;
@@ -29,6 +30,8 @@ internal static class Obstacles
             Resources.Memory => new PlanObstacle("memory", resource, 0, "a fixed host is too small for its containers; fix fewer keys"),
             Resources.DiskBandwidth => new PlanObstacle("disk with group commit", resource, 0,
                 "syncs keep a disk too busy; state a limit on finality, so that batches may wait longer, or offer a faster disk"),
+            Resources.StoreReads => new PlanObstacle("empty cache", resource, 0,
+                "a node that restarts cannot fill its cache in time; offer a disk with more reads, or let the balances move to memory"),
             _ => new PlanObstacle("observer feed", resource, shortage.Tps / closest.Excess,
                 "after a loss, the validators that are left cannot send the committed stream to all other nodes"),
         };
@@ -48,9 +51,9 @@ internal static class Obstacles
         {
             if (floor.Finality(share) * stretch <= seconds)
                 continue;
-            bool isOfCalls = floor.Calls.Wait(share) >= floor.Finality(share) / 2;
+            bool isOfCalls = floor.Calls.Wait(share) > share * floor.Batching;
             string leader = FarLeaders.Of(experiment)?.Region is { } region ? $", if a validator in {region} leads" : "";
-            string formula = isOfCalls ? $"{expression}: {floor.Calls.Explain(share)}"
+            string formula = isOfCalls ? $"{expression}: {floor.Calls.Explain(share)}, on top of {Figures.Time(floor.WithoutBatching)}"
                 : $"{expression}: {Explain(floor, share)} = {Figures.Time(floor.Finality(share))} without queueing{leader}";
             return new PlanObstacle("finality", "finality", 0, formula)
             {

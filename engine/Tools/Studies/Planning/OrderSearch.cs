@@ -15,22 +15,23 @@ namespace Aurigraph.Studies.Planning;
 /// <list type="number">
 /// <item>Formulas. A layout is a number of nodes for each role, the machines that they share, and their settings. A ceiling is the rate at
 /// which one resource is full. The <see cref="DesignSearch"/> gives each layout the cheapest hardware whose ceilings exceed the target by
-/// a margin, and returns the designs cheapest first. The margin covers the model's error and the limit on utilisation. If the load comes
-/// in bursts, the hardware must also work them off in time. A design whose finality is too slow even without queues is left out.</item>
+/// a margin of at least a quarter, and returns the designs cheapest first. The margin covers the model's error and the limit on
+/// utilisation. With bursts, the hardware is sized so that their queue stays within the limits on finality. A design whose finality is too
+/// slow even without queues is left out.</item>
 /// <item>Samples. The uncertain inputs and the model's error are sampled 64 times, and the formulas are applied to each sample. The design
 /// must meet the target in enough of them, by default 90 % (<see cref="Assurance"/>).</item>
 /// <item>Simulations at the target. First, the design must sustain it within the limit on utilisation, and nothing may fill up within
-/// the time that the bill covers. Second, it must sustain it with slower cores and tighter limits on finality, also after the loss of
+/// the horizon (30 days or more). Second, it must sustain it with slower cores and tighter limits on finality, also after the loss of
 /// each kind of container, host or site that the user wants it to survive. Third, all nodes must catch up after a restart of the
 /// leader.</item>
 /// </list>
 /// <para>A design that fails gets more of what limited it, and competes with the other layouts again. A failed simulation shows that the
-/// formulas overestimate this scenario, so all layouts are then sized for more load: at first 8 % more, and later up to 80 % more. If a
+/// formulas overestimate this scenario, so all layouts are then sized for more load: 8 % more than before, and later up to 80 %. If a
 /// design passes after such a long step, sizes in between are tried too (<see cref="Confirmation"/>). Layouts also grow a little once
 /// several designs have failed their samples. <see cref="SearchConstants"/> has these factors.</para>
 /// <para>The search gives up at its deadline, when no design is left, or when <see cref="SearchConstants.SampledMax"/> designs have been
-/// sampled or <see cref="SearchConstants.SimulationsMax"/> simulated. It then answers with the first design that it simulated, or else the
-/// one with the largest margin, and says why that does not qualify.</para></summary>
+/// sampled or <see cref="SearchConstants.SimulationsMax"/> simulated. It then answers with the design that the deadline interrupted, the
+/// first that failed, or else the one with the largest margin (OrderSearch.Nearest.cs), and says why that does not qualify.</para></summary>
 internal sealed partial class OrderSearch
 {
     private readonly LoadedScenario _scenario;
