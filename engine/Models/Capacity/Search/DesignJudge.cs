@@ -47,13 +47,15 @@ public sealed class DesignJudge(IProbeRunner runner, CapacitySettings settings, 
     /// <summary>The lowest ceiling. Nodes that only follow the log count too, because every node must keep up.</summary>
     internal double Bound => Ceilings is [var lowest, ..] ? lowest.Tps / TracePeak.Factor(design.Workload) : double.PositiveInfinity;
 
+    /// <summary>The knee by formulas: the <see cref="Bound"/>, less the room that bursts need.</summary>
+    internal double Calculated => Bound / BurstPeak.Factor(design, new PlanTarget(Bound, settings.Conditions));
+
     /// <summary>The probes so far, by rising rate.</summary>
     internal IReadOnlyList<Probe> Probes => log.Of(design, settings.FirstSeed(design));
 
     private Container? Misfit => design.Deployment.Containers.FirstOrDefault(c => c.FixedMemory > c.Memory);
 
-    private double Guess => Expected ?? (double.IsFinite(Bound)
-        ? Bound / BurstPeak.Factor(design, new PlanTarget(Bound, settings.Conditions)) : Math.Max(1_000, design.Workload.PeakRate));
+    private double Guess => Expected ?? (double.IsFinite(Bound) ? Calculated : Math.Max(1_000, design.Workload.PeakRate));
 
     private double Lowest => SteadyLoad.Rounded(Math.Min(Guess / 2, Math.Max(IdleRateMin, Math.Min(Guess * IdleShare, IdleRateMax))));
 
@@ -187,7 +189,7 @@ public sealed class DesignJudge(IProbeRunner runner, CapacitySettings settings, 
         Probe? refused = Refused(first);
         string ended = refused?.Reason ?? "";
         bool isOfService = first.Undecided is not null || refused?.Outcome == SteadyOutcome.MissesServiceLevel;
-        return (first.Undecided is null ? knee : first.Bracket.Refused) >= LimitingShareMin * Bound
+        return (first.Undecided is null ? knee : first.Bracket.Refused) >= LimitingShareMin * Calculated
             && LimitCandidates.Individual(Ceilings) is [var lowest, ..]
             ? new KneeLimit(LimitKind.Resource, [LimitingResource.Of(lowest, knee * TracePeak.Factor(design.Workload))], ended)
             : new KneeLimit(isOfService ? LimitKind.ServiceLevel : LimitKind.Unproven, [], ended);

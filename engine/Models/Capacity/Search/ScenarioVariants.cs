@@ -39,9 +39,10 @@ internal sealed class ScenarioVariants(
     /// <summary>A knee that is only known as a range would hide the effect of any change.</summary>
     private bool IsRange => first.Undecided is not null;
 
-    /// <summary>Whether the lowest ceiling explains the knee. Near that ceiling, a missed service level is only the first sign of an
-    /// overload.</summary>
-    private bool FollowsCeiling => _knee >= FullShare * bound && _knee * FullShare <= bound;
+    /// <summary>Whether the lowest ceiling explains the knee, at the mean load or in its bursts. Near that ceiling, a missed service level
+    /// is only the first sign of an overload.</summary>
+    private bool FollowsCeiling =>
+        IsNear(bound) || IsNear(bound / BurstPeak.Factor(scenario, new Planning.PlanTarget(_knee, settings.Conditions)));
 
     /// <summary>Whether formulas give the effects of inputs. Chance then matters little too, so there is only one seed.</summary>
     private bool CalculatesInputs => IsRange || settings.IsBeyondDoubt(scenario, _knee) || (FollowsCeiling && !settings.SimulatesVariants);
@@ -93,6 +94,8 @@ internal sealed class ScenarioVariants(
     }
 
     private static string CostName(string path) => path.Split('.') is ["costs", var name, ..] ? name : "";
+
+    private bool IsNear(double tps) => _knee >= FullShare * tps && _knee * FullShare <= tps;
 
     private async Task<CapacityCurve> CurveAsync(CurveFamily family)
     {
