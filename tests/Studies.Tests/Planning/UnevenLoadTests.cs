@@ -40,9 +40,9 @@ public sealed class UnevenLoadTests
     }
 
     [Fact]
-    public void A_very_rare_call_adds_only_its_own_time_to_the_longest_finality() => Assert.InRange(
-        LatencyFloor.Of(Load(Plain, "workload.mix=[{name: pay, share: 99.9999%}, {name: long, share: 0.0001%, cpu: 300ms}]").Experiment, 300)
-            .Finality(1), 0.3, 0.35);
+    public void A_very_rare_call_adds_only_its_own_time_to_the_longest_finality() => Assert.InRange(LatencyFloor.Of(
+        Load(Plain, "workload.mix=[{name: pay, share: 99.9999%}, {name: long, share: 0.0001%, cpu: 300ms}]").Experiment, 300).Finality(1),
+        0.3, 0.35);
 
     [Theory]
     [InlineData(0.5, false)]

@@ -31,7 +31,7 @@ namespace Aurigraph.Studies.Planning;
 /// several designs have failed their samples. <see cref="SearchConstants"/> has these factors.</para>
 /// <para>The search gives up at its deadline, when no design is left, or when <see cref="SearchConstants.SampledMax"/> designs have been
 /// sampled or <see cref="SearchConstants.SimulationsMax"/> simulated. It then answers with the design that the deadline interrupted, the
-/// first that failed, or else the one with the largest margin (OrderSearch.Nearest.cs), and says why that does not qualify.</para></summary>
+/// first that failed, or else the one with the largest margin (OrderSearch.Nearest.cs), and says why it does not qualify.</para></summary>
 internal sealed partial class OrderSearch
 {
     private readonly LoadedScenario _scenario;
