@@ -9,8 +9,8 @@ namespace Aurigraph.Capacity.Ceilings;
 /// <summary>A lower bound on the wait behind the calls of a mix. Later batches execute only after a call has ended, however many threads
 /// there are. So a transaction waits longer than t if some call has more than t left. By the M/G/∞ queue, the number of such calls has a
 /// Poisson distribution, whose mean is the sum of rate × (CPU time − t) over the kinds.
-/// <para>Calls that outlast many batches also queue behind each other, since only those of one batch run side by side. For each such kind,
-/// the wait is at least that of an M/D/1 queue (Erlang, 1909).</para></summary>
+/// <para>Calls that outlast many batches also queue behind each other, because calls run side by side only within a batch. Each such
+/// kind is treated as an M/D/1 queue (Erlang, 1909), and the longer of the two waits counts.</para></summary>
 /// <param name="Kinds">The kinds of the mix; empty without one.</param>
 /// <param name="Tps">The rate that a transaction meets on average, per second. Most transactions of a load in bursts meet its high
 /// rate.</param>
@@ -22,7 +22,7 @@ internal sealed record LongCalls(IReadOnlyList<TransactionKind> Kinds, double Tp
     /// <summary>The terms of Erlang's sum alternate, and lose their digits for waits of more than so many calls.</summary>
     private const double QueuedMax = 10;
 
-    /// <summary>A node that is further behind refuses queries, unless the committed stream itself may wait longer.</summary>
+    /// <summary>A node refuses queries if it is this many seconds behind, on top of the delay of the committed stream.</summary>
     internal const double StaleSeconds = 1;
 
     public static LongCalls None { get; } = new([], 0);
@@ -41,8 +41,8 @@ internal sealed record LongCalls(IReadOnlyList<TransactionKind> Kinds, double Tp
             MeanTps = tps,
         };
 
-    /// <summary>How far the calls put a node behind for the share of the time in which it may refuse queries, relative to the lag at
-    /// which it does so. Above 1, it refuses too many; 0 without queries.</summary>
+    /// <summary>The 99.9th percentile of the wait behind calls, divided by the lag at which a node refuses queries. Above 1, the node
+    /// refuses too many queries. It is 0 if the load has none.</summary>
     public static double Staleness(ExperimentDefinition experiment, double tps) => experiment.Workload.QueriesPerTransaction > 0
         ? Of(experiment, tps).Wait(1 - LoadShares.RefusedMax) / (StaleSeconds + experiment.Observers.MaxDelay.Seconds) : 0;
 
@@ -77,7 +77,7 @@ internal sealed record LongCalls(IReadOnlyList<TransactionKind> Kinds, double Tp
     private double QueuedWait(TransactionKind kind, double share)
     {
         double seconds = kind.CpuNs / 1e9, calls = MeanTps * kind.Share;
-        // A queue has no longest wait, and how much of it a run meets depends on its length.
+        // A queue has no longest wait, so the maximum that a run sees depends on the length of the run.
         if (share >= 1 || seconds <= BatchesMin * BatchSeconds)
             return 0;
         double busy = seconds * (BatchSeconds > 0 ? (1 - Math.Exp(-calls * BatchSeconds)) / BatchSeconds : calls);

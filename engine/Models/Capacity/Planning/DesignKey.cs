@@ -63,7 +63,7 @@ internal sealed record DesignKey(string Path, Func<Design, string> Text, Func<De
         .. OfGateway(design), .. OfAll,
     ];
 
-    /// <summary>The values of all keys that a change can set. Beside those of a plan, these are regions and volumes.</summary>
+    /// <summary>The values of all keys that a change can set: the keys of <see cref="AllOf"/>, the regions and the volumes.</summary>
     public static IEnumerable<(string Path, string Text)> Values(Design design)
     {
         // A cost table that states no bandwidth for reads uses the one for writes, so a change need not state it either.

@@ -46,8 +46,8 @@ internal sealed class DesignSpace
     public double GrowthForBursts(double headroom) => !Rules.IsForOrder || Scenario.Workload.Burst is null ? 1 : Math.Max(1,
         BurstPeak.Factor(Scenario, Target) * SearchConstants.SlowerCores * (1 + SearchConstants.Headroom) / (1 + headroom));
 
-    /// <summary>A design as its finality is judged. No machine makes a call shorter, so an order must meet its limits with the calls of
-    /// its harder simulation.</summary>
+    /// <summary>The design with slower calls, if the search is for an order. No listed machine shortens a call, so an order must meet
+    /// its limits on finality with the slower cores of its harder simulation.</summary>
     public ExperimentDefinition WithSlowCalls(ExperimentDefinition design) => !Rules.IsForOrder || design.Workload.Mix is not { } mix
         ? design : design with { Workload = design.Workload with { Mix = mix.OnCoresOfSpeed(1 / SearchConstants.SlowerCores) } };
 

@@ -15,7 +15,7 @@ internal static class Obstacles
         ExperimentDefinition design = closest.Design.Experiment;
         if (closest.Misfit is { } misfit)
             return new PlanObstacle(PlanObstacle.Machines, PlanObstacle.Machines, shortage.Tps / closest.Excess, misfit);
-        // A design is late only if it lacks nothing else.
+        // Finality is judged last, so a design that misses it has no ceiling that is too low.
         if (!closest.Lacks.ContainsKey(Shortage.Finality) && PlanSheets.Lowest(design, space) is { } lowest && lowest.Tps < shortage.Tps)
             return WithCondition(lowest, design, shortage.Tps, space.Rules);
         if (space.Conditions(design).Select(e => TooSlow(e, space.Target, shortage.Stretch)).FirstOrDefault(o => o is not null) is { } slow)

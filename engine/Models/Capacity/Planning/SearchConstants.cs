@@ -36,7 +36,7 @@ public static class SearchConstants
     /// <summary>The limit of that factor. Two more attempts narrow such a step to about 15 %.</summary>
     internal const double GrowthStepMax = 1.8;
 
-    /// <summary>The size of a design is narrowed until one that is this factor smaller has failed.</summary>
+    /// <summary>The search narrows the gap between a size that failed and one that passed to this factor.</summary>
     public const double SizeResolution = 1.15;
 
     /// <summary>So many designs may miss the target in their samples before the others are affected. Machines of a list come in large

@@ -4,8 +4,8 @@ using Aurigraph.Units;
 
 namespace Aurigraph.Capacity.Planning;
 
-/// <summary>The changes that give a design more hardware, for questions, purchases, orders, remedies and the proof of a bottleneck. Each
-/// applies to some containers, with the others of their entries, or to the whole design if it is given none.</summary>
+/// <summary>The changes that give a design more hardware, for questions, purchases, orders, remedies and the proof of a bottleneck. A
+/// change applies to the entries that contain the containers in <c>only</c>, or to the whole design if that is null.</summary>
 public static class Upgrade
 {
     /// <summary>The most that a scenario may state.</summary>

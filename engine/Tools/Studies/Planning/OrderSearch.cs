@@ -15,13 +15,13 @@ namespace Aurigraph.Studies.Planning;
 /// <list type="number">
 /// <item>Formulas. A layout is a number of nodes for each role, the machines that they share, and their settings. A ceiling is the rate at
 /// which one resource is full. The <see cref="DesignSearch"/> gives each layout the cheapest hardware whose ceilings exceed the target by
-/// a margin of at least a quarter, and returns the designs cheapest first. The margin covers the model's error and the limit on
-/// utilisation. With bursts, the hardware is sized so that their queue stays within the limits on finality. A design whose finality is too
-/// slow even without queues is left out.</item>
+/// a margin, by default at least a quarter, and returns the designs cheapest first. The margin covers the model's error and the limit on
+/// utilisation. With bursts, the hardware is sized so that their queue stays within the limits on finality. A design is left out if the
+/// formulas already show that it misses such a limit.</item>
 /// <item>Samples. The uncertain inputs and the model's error are sampled 64 times, and the formulas are applied to each sample. The design
 /// must meet the target in enough of them, by default 90 % (<see cref="Assurance"/>).</item>
 /// <item>Simulations at the target. First, the design must sustain it within the limit on utilisation, and nothing may fill up within
-/// the horizon (30 days or more). Second, it must sustain it with slower cores and tighter limits on finality, also after the loss of
+/// the horizon (usually 30 days). Second, it must sustain it with slower cores and tighter limits on finality, also after the loss of
 /// each kind of container, host or site that the user wants it to survive. Third, all nodes must catch up after a restart of the
 /// leader.</item>
 /// </list>
